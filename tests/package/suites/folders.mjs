@@ -39,6 +39,12 @@ export async function run({ machine, project, bin, lesson, logarium, write, test
     assert.equal(search("--set", "acks").status, 2);
   });
 
+  await test("--runs is refused above the limit of the search", () => {
+    const { status, stderr } = logarium("failures", "shop", "--runs", "100001");
+    assert.match(stderr, /--runs takes a whole number from 1 to 100000, but got "100001"/);
+    assert.equal(status, 2);
+  });
+
   await test("a glob finds linked files once, and nothing hidden", () => {
     for (const file of ["a/one", "a/b/two", "a/.three", "a/node_modules/x/four", "week (1)/five"]) write(`globs/${file}.logarium`, "keys a\n");
     write("globs/a/notes.txt", "Not a figure\n");

@@ -1,5 +1,5 @@
 //! Selects the seeds for randomized tests. By default, a tenth of the seeds run. Set `SEEDS=all` to run all seeds,
-//! `SEEDS=N` to run N seeds, or `SEED=N` to run only seed N. `SEEDS=all` also completes the sweeps over sizes.
+//! `SEEDS=N` to run N seeds, or `SEED=N` to run only seed N. `SEEDS=all` also gives every case all sizes.
 
 use std::env;
 use std::ops::Range;
@@ -15,19 +15,17 @@ pub fn are_complete(all: u64) -> bool {
     seeds.start == 0 && seeds.end >= all
 }
 
-/// Returns a sample of a wide sweep, such as over all widths of a picture, or the whole sweep with `SEEDS=all`.
-pub fn sweep<T>(cases: impl Iterator<Item = T>) -> impl Iterator<Item = T> {
-    cases.step_by(sweep_stride(env::var("SEEDS").ok().as_deref()))
+/// Spreads `sizes` over `case_count` cases, and returns those of the case at `case_index`. Together the cases cover
+/// every size. With `SEEDS=all`, each case gets every size.
+pub fn spread<T>(sizes: impl Iterator<Item = T>, case_index: usize, case_count: usize) -> impl Iterator<Item = T> {
+    let is_complete = env::var("SEEDS").is_ok_and(|count| count == "all");
+    let is_own = move |index: usize| is_complete || index % case_count == case_index;
+    sizes.enumerate().filter(move |(index, _)| is_own(*index)).map(|(_, size)| size)
 }
 
 /// Returns whether slow tests of many similar files must check every file, as they do in the full test.
 pub fn runs_all_fixed_cases() -> bool {
     env::var("FIXED_CASES").is_ok_and(|which| which == "all")
-}
-
-fn sweep_stride(count: Option<&str>) -> usize {
-    // The stride is a prime, so a sweep that cycles through a few variants still meets each of them.
-    if count == Some("all") { 1 } else { 7 }
 }
 
 fn choose(all: u64, count: Option<&str>, only: Option<&str>) -> Range<u64> {
@@ -44,11 +42,14 @@ fn choose(all: u64, count: Option<&str>, only: Option<&str>) -> Range<u64> {
 
 #[cfg(test)]
 mod tests {
-    use super::{choose, sweep_stride};
+    use std::collections::BTreeSet;
+
+    use super::{choose, spread};
 
     #[test]
-    fn a_sweep_is_complete_only_with_all_seeds() {
-        assert_eq!([None, Some("500"), Some("all")].map(sweep_stride), [7, 7, 1]);
+    fn the_cases_cover_every_size() {
+        let covered = BTreeSet::from_iter((0..7).flat_map(|case| spread(0..30, case, 7)));
+        assert_eq!(covered, BTreeSet::from_iter(0..30));
     }
 
     #[test]

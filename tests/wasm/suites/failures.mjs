@@ -68,7 +68,8 @@ export async function run(t) {
       ["no-such-scenario", {}, "scenario.unknown"],
       [null, {}, "scenario.invalid"],
       [scenario, { runs: 1.5 }, "options.runs"],
-      [scenario, { runs: 2 ** 40 }, "options.runs"],
+      [scenario, { runs: 0 }, "options.runs"],
+      [scenario, { runs: 100_001 }, "options.runs"],
       [scenario, { seed: -1 }, "options.seed"],
       [scenario, { onProgress: true }, "options.invalid"],
       [scenario, { profiles: "prod" }, "options.profiles"],
@@ -79,5 +80,6 @@ export async function run(t) {
       [scenario, { rounds: 1 }, "options.unknown_field"],
     ];
     for (const [input, options, code] of cases) assert.throws(() => findFailures(input, options), { code });
+    assert.doesNotThrow(() => new FailureSearch(scenario, { runs: 100_000 }).free());
   });
 }

@@ -65,9 +65,11 @@ fn words(picture: &Picture, id: &str) -> String {
 #[test]
 fn every_broker_is_shown_at_every_size() {
     let racks: [RackOf; 4] = [|_| None, |id| Some(id % 3), |id| (id > 1).then(|| id.ilog2()), Some];
-    // The largest cluster comes first, so that every sample of the sweep has it.
-    let clusters = (1..=64).rev().flat_map(|brokers| racks.map(|rack| (brokers, rack)));
-    for (brokers, rack) in seeds::sweep(clusters) {
+    let clusters = racks
+        .into_iter()
+        .enumerate()
+        .flat_map(|(index, rack)| seeds::spread(1..=64, index, racks.len()).map(move |brokers| (brokers, rack)));
+    for (brokers, rack) in clusters {
         let mut player = cluster(brokers, rack, brokers + 2, brokers % 5);
         for size in sizes() {
             let picture = legible(&mut player, size);

@@ -306,8 +306,8 @@ fn the_busiest_moments_are_legible_at_every_size() {
         (one_transaction(3, 200), 1_500),
     ];
     let mut flaws = Vec::new();
-    for (scenario, millis) in moments {
-        let mut player = player_at(&scenario, View::Transaction, millis);
+    for (index, (scenario, millis)) in moments.iter().enumerate() {
+        let mut player = player_at(scenario, View::Transaction, *millis);
         player.set_reduced_motion(true);
         // Most sizes are small, where the layout changes most often.
         let sizes = (0..240_u16).map(|turn| {
@@ -316,7 +316,7 @@ fn the_busiest_moments_are_legible_at_every_size() {
                 280 + turn * 53 % if turn % 4 == 0 { 720 } else { 241 },
             )
         });
-        for (width, height) in seeds::sweep(sizes) {
+        for (width, height) in seeds::spread(sizes, index, moments.len()) {
             let picture = player.picture(Size::new(width.into(), height.into())).expect("the view draws");
             let found = check::flaws(&picture, &[]);
             flaws.extend(found.first().map(|flaw| format!("{} at {width}x{height}: {flaw}", scenario.name)));

@@ -72,13 +72,6 @@ fn bad_input_is_refused() {
             "failures.runs"
         );
     }
+    assert!(Search::new(&setup("safe"), Options { runs: 100_000, ..Options::default() }).is_ok());
     assert!(Search::new(&Scenario::empty(0), Options::default()).is_err());
-}
-
-/// Each checks the limit itself, to name its own option in the error.
-#[test]
-fn the_api_and_the_command_line_have_the_same_limit_on_runs() {
-    let declaration = format!("const RUNS_MAX = {};", units::grouped(RUNS_MAX).replace(',', "_"));
-    assert!(include_str!("../../../../../web/failures_api.js").contains(&declaration));
-    assert!(include_str!("../../../../../cli/failures.js").contains(&declaration));
 }
