@@ -5,6 +5,7 @@
 //! contained at the time. `resolve` compares that line with the current files, and applies only the answers that still
 //! match. Edits modify the text in place, so that comments are preserved.
 
+pub(crate) mod earlier;
 pub(crate) mod effects;
 pub(crate) mod inventory;
 mod parse;

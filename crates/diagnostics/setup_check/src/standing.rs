@@ -3,12 +3,10 @@
 
 use failures::BlindSpot;
 
+use crate::answers::earlier;
 use crate::answers::effects::{Mismatch, Outdated, Stale};
 use crate::answers::subject::AnswerTarget;
 use crate::setup::Setup;
-
-/// How earlier releases began the sentence that counts the combinations of clients and topics.
-const EARLIER_COMBINATIONS: &str = "Only 24 of the ";
 
 pub struct AnswerStatus {
     /// All answers that no longer match the user's files, sorted by line number.
@@ -35,17 +33,9 @@ impl AnswerStatus {
 
     /// Finds the blind spots that the answer in `line` ignores.
     fn follow(&mut self, setup: &Setup, spots: &[&BlindSpot], subject: &AnswerTarget, line: usize, is_finished: bool) {
-        let AnswerTarget::Limit(reason) = subject else { return };
-        let inventory = setup.inventory();
-
-        // Earlier releases searched more clients in this setup. They counted more combinations, and may have met a limit
-        // that is now gone.
-        let had_more_clients = reason.ends_with('.') && !setup.origins().false_clients.is_empty();
-        let counts_combinations = had_more_clients && reason.starts_with(EARLIER_COMBINATIONS);
+        let inventory = &setup.inventory();
         let is_ignored = |spot: &&&BlindSpot| {
-            inventory.limit(&spot.id) == *subject
-                || inventory.earlier_limit(&spot.reason) == *subject
-                || counts_combinations && spot.id.starts_with("too-many-combinations")
+            inventory.limit(&spot.id) == *subject || earlier::names_blind_spot(inventory, subject, spot)
         };
         let ignored = Vec::from_iter(spots.iter().filter(is_ignored));
         self.ignored.extend(ignored.iter().map(|spot| spot.id.clone()));
@@ -53,7 +43,7 @@ impl AnswerStatus {
         match ignored.first().map(|spot| inventory.limit(&spot.id)) {
             Some(renewed) if renewed == *subject => {}
             Some(renewed) => self.outdated.push(Outdated { line, subject: subject.clone(), renewed }),
-            None if !is_finished || had_more_clients => {}
+            None if !is_finished || earlier::had_more_clients(inventory, subject) => {}
             None => self.stale.push(Stale { subject: subject.clone(), line, mismatch: Mismatch::Unmatched }),
         }
     }

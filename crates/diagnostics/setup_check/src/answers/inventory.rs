@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use import::origins::{Gap, Origin, Owner, Place, Side, TOO_MANY_CONFIGS};
 
+use super::earlier;
 use super::effects::Effects;
 use super::subject::{Address, AnswerTarget};
 use crate::edit::Sourced;
@@ -71,16 +72,9 @@ impl Inventory {
 
     pub fn owners(&self, address: &Address) -> Vec<Owner> {
         if address.0.side() == Side::Cluster {
-            return vec![self.current_name(&address.0)];
+            return vec![earlier::renamed_topic(self, &address.0).unwrap_or_else(|| address.0.clone())];
         }
         self.clients.iter().filter(|(_, own)| own == address).map(|(owner, _)| owner.clone()).collect()
-    }
-
-    /// Older answers call a topic `topic-1` if its real name is unknown.
-    fn current_name(&self, owner: &Owner) -> Owner {
-        let is_real = self.setup.scenario.topics.iter().any(|topic| topic.name == owner.name());
-        let renamed = self.setup.origins.unnamed_topics.iter().find(|(_, old)| !is_real && *old == owner.name());
-        renamed.map_or(owner.clone(), |(name, _)| Owner::Topic(name.clone()))
     }
 
     pub fn place(&self, owner: &Owner) -> Option<&Place> {
@@ -97,7 +91,7 @@ impl Inventory {
             (Some(owner), _) => AnswerTarget::Configs(self.address(owner)),
             (None, Some(file)) => AnswerTarget::Unread(self.relative(file).to_owned()),
             // A setup that an earlier release has stored has no ids.
-            (None, None) if gap.id.is_empty() => self.earlier_limit(&gap.reason),
+            (None, None) if gap.id.is_empty() => earlier::limit(self, &gap.reason),
             (None, None) => self.limit(&gap.id),
         }
     }
@@ -114,21 +108,8 @@ impl Inventory {
         AnswerTarget::Limit(words.join(":"))
     }
 
-    /// Identifies a limitation as earlier releases did: by its `reason`, in which topics without a name had numbers.
-    pub fn earlier_limit(&self, reason: &str) -> AnswerTarget {
-        let reason = self.portable(reason);
-        let earlier_word = |word: &str| {
-            let name = word.trim_end_matches(['.', ',']);
-            match self.setup.origins.unnamed_topics.get(name) {
-                Some(numbered) => word.replacen(name, numbered, 1),
-                None => self.name_in_answers(word).to_owned(),
-            }
-        };
-        AnswerTarget::Limit(Vec::from_iter(reason.split(' ').map(earlier_word)).join(" "))
-    }
-
     /// Returns the address of the client with this name. Any other word is returned as it is.
-    fn name_in_answers<'a>(&'a self, word: &'a str) -> &'a str {
+    pub(super) fn name_in_answers<'a>(&'a self, word: &'a str) -> &'a str {
         let client = self.clients.iter().find(|(owner, _)| owner.name() == word);
         client.map_or(word, |(_, address)| address.0.name())
     }
@@ -136,7 +117,7 @@ impl Inventory {
     pub fn gaps(&self, subject: &AnswerTarget) -> Vec<&Gap> {
         let is_named = |gap: &&Gap| match (self.subject_of(gap), subject) {
             (own @ AnswerTarget::Limit(_), AnswerTarget::Limit(_)) => {
-                own == *subject || self.earlier_limit(&gap.reason) == *subject
+                own == *subject || earlier::limit(self, &gap.reason) == *subject
             }
             (own, _) => own == *subject,
         };

@@ -1,14 +1,13 @@
 //! Matches each answer against what was read from the files, and computes its effect on the setup.
 //! An answer is a value that the user supplies in `logarium.toml`, because it cannot be read from the files.
 
-use engine::{InputError, Scenario};
-use import::origins::{FalseClient, Origin, Owner, Place, Side};
+use engine::InputError;
+use import::origins::{Origin, Owner, Place, Side};
 
 use super::effects::{AddedClient, Effects, Mismatch, Outdated, Stale};
 use super::inventory::Inventory;
-use super::reading::Form;
 use super::subject::{Address, AnswerTarget, BOTH, CONSUMER, NO, PRODUCER, YES};
-use super::{Answer, Answers, Field, invalid};
+use super::{Answer, Answers, Field, earlier, invalid};
 use crate::edit::lacks;
 use crate::edit::{Edit, Sourced};
 use crate::names::*;
@@ -36,7 +35,8 @@ pub fn effects(given: &Sourced, answers: &Answers) -> Result<Effects, InputError
             _ => resolver.follow(answer),
         }
     }
-    resolver.confirm_absent_sides(answers, &scenario);
+    let absent = earlier::absent_sides(&resolver.inventory, answers, &resolver.effects, &scenario);
+    resolver.effects.absent.extend(absent);
     resolver.checked()?;
     resolver.effects.stale.sort_by_key(|stale| stale.line);
     Ok(resolver.effects)
@@ -119,49 +119,13 @@ impl Resolver<'_> {
         self.effects.outdated.push(Outdated { line: answer.line, subject: answer.subject.clone(), renewed });
     }
 
-    /// Whether `then` is the earlier form of the answer's `read` line. That form cannot show that a poll loop has
-    /// changed, so the loop must not contradict the answer.
-    fn fits_earlier_form(&self, answer: &Answer, then: &str) -> bool {
-        let is_early = self.inventory.poll_loops(&answer.subject).is_some_and(|it| it.commits_early_elsewhere);
-        let earlier = self.inventory.reading_in(Form::Earlier, &answer.subject);
-        earlier.as_deref() == Some(then) && !(is_early && answer.commits_after())
-    }
-
-    /// Whether an answer is about code that earlier releases took for a client. It is not needed, but not wrong.
-    fn is_about_false_client(&self, subject: &AnswerTarget) -> bool {
-        let Some(address @ Address(owner)) = subject.address() else { return false };
-        let file = owner.name().split('#').next();
-        let is_meant = |it: &FalseClient| it.side == owner.side() && Some(self.inventory.relative(&it.file)) == file;
-        self.inventory.owners(address).is_empty() && self.given.origins.false_clients.iter().any(is_meant)
-    }
-
-    /// Whether an earlier release asked if a consumer republishes only because it took other code for a producer. The
-    /// files now show that it does not, so an answer that says the same still holds.
-    fn denies_false_producer(&self, answer: &Answer, now: &str, then: &str) -> bool {
-        let has_false_producer = self.given.origins.false_clients.iter().any(|client| client.side == Side::Producer);
-        let denies = answer.subject.about() == REPUBLISHES && answer.word() == "false";
-        has_false_producer && denies && then.starts_with("unknown (") && Form::Current.without_checksum(now) == "unset"
-    }
-
-    /// Earlier releases did not ask whether there is a consumer if they took other code for one. Their answers must
-    /// still be complete.
-    fn confirm_absent_sides(&mut self, answers: &Answers, scenario: &Scenario) {
-        let is_earlier = !self.effects.outdated.is_empty()
-            || answers.list.iter().any(|answer| !answer.is_open() && self.is_about_false_client(&answer.subject));
-        let sides = self.given.origins.false_clients.iter().map(|client| client.side);
-        self.effects.absent.extend(sides.filter(|side| is_earlier && lacks(scenario, *side)));
-    }
-
     fn follow(&mut self, answer: &Answer) {
         let (subject, owners) = (&answer.subject, self.owners(answer));
         match (self.inventory.reading(subject).filter(|_| !owners.is_empty()), &answer.read) {
-            (None, _) if self.is_about_false_client(subject) => return,
+            (None, _) if earlier::is_about_false_client(&self.inventory, subject) => return,
             (None, _) => return self.mark_stale(answer, Mismatch::Unmatched),
             (Some(now), Some(then)) if now == then.value => {}
-            (Some(now), Some(then))
-                if self.fits_earlier_form(answer, &then.value)
-                    || self.denies_false_producer(answer, &now, &then.value) =>
-            {
+            (Some(now), Some(then)) if earlier::still_holds(&self.inventory, answer, &now, &then.value) => {
                 self.mark_outdated(answer, subject.clone());
             }
             (Some(_), Some(then)) => return self.mark_stale(answer, Mismatch::Changed(then.value.clone())),
