@@ -18,5 +18,4 @@ mod structure;
 mod supertraits;
 mod test_programs;
 mod tidy;
-mod types;
 mod versions;
