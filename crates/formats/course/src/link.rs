@@ -31,8 +31,6 @@ use crate::{Lesson, read, suggest, tree};
 
 /// The newest version of links. All versions up to it are read.
 pub const VERSION: u32 = 4;
-/// The version of a link that has neither a script nor an established consumer, which earlier releases can open too.
-const PLAIN_VERSION: u32 = 2;
 /// The version of a link whose script relies on the former defaults of figures.
 const FORMER_DEFAULTS_VERSION: u32 = 3;
 /// The version of the engine's behavior. Raise it whenever the same scenario and commands give a different run; a
@@ -255,13 +253,8 @@ pub fn encode(shared: &Shared) -> String {
 }
 
 fn version_for(shared: &Shared) -> u32 {
-    let has_established_consumer = match &shared.scenario {
-        LinkScenario::Full(scenario) => scenario.consumers.iter().any(|consumer| consumer.established),
-        LinkScenario::Name(_) => false,
-    };
     match &shared.script {
         Some(script) if script.has_former_defaults => FORMER_DEFAULTS_VERSION,
-        None if !has_established_consumer => PLAIN_VERSION,
         _ => VERSION,
     }
 }
