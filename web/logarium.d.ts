@@ -789,7 +789,7 @@ export interface LogariumWidget extends HTMLElement {
  */
 export interface LogariumWidgetEvents {
   /**
-   * `scenario` keeps its released type, but is null for `view="keys"` by itself, for a figure, and for a practice item
+   * Despite its type, `scenario` is null for `view="keys"` by itself, for a figure, and for a practice item
    * without a picture.
    */
   "logarium-ready": CustomEvent<{ lesson: string | null; scenario: string }>;

@@ -72,8 +72,7 @@ async function play(base, scenario, view, { speed, start = 0 } = {}) {
   await page.goto(`${base}#/s/${encodeURIComponent(link)}?debug`);
   await page.reload();
   await page.locator("#loading").waitFor({ state: "detached" });
-  // Earlier releases name a tab like its view.
-  const tab = page.locator(`.view-tabs [data-tab=${view.toLowerCase()}]`).or(page.locator(".view-tabs").getByRole("button", { name: view, exact: true }));
+  const tab = page.locator(`.view-tabs [data-tab=${view.toLowerCase()}]`);
   const more = page.getByRole("combobox", { name: "More views" });
   await more.waitFor();
   await ((await tab.isVisible()) ? tab.click() : more.selectOption(view.toLowerCase()));

@@ -29,8 +29,8 @@ pub fn report(check: &Check) -> Json {
         "unmatchedPatterns": Vec::from_iter(skipped_as(UNMATCHED, setup).iter().map(|it| it.trim_matches('"'))),
         "setupLink": setup.link().ok(),
         "runs": search.runs,
-        "findings": released(&search.findings, setup),
-        "otherFindings": Vec::from_iter(search.findings.iter().filter(|it| !it.kind.is_released()).map(|it| finding(it, setup))),
+        "findings": main_findings(&search.findings, setup),
+        "otherFindings": Vec::from_iter(search.findings.iter().filter(|it| !it.kind.is_main_finding()).map(|it| finding(it, setup))),
         "kafkaBugs": Vec::from_iter(search.kafka_bugs.iter().map(|it| finding(it, setup))),
         "configs": search.configs,
         "assumptions": ([setup.notes(), &search.assumptions].concat()),
@@ -41,12 +41,12 @@ pub fn report(check: &Check) -> Json {
 
 /// Returns the `findings` field of the report, with the results so far.
 pub fn findings(check: &Check) -> Json {
-    released(&check.report().search.findings, check.setup())
+    main_findings(&check.report().search.findings, check.setup())
 }
 
-/// Serializes only the kinds of finding that earlier releases reported, because callers may reject new kinds.
-fn released(list: &[Finding], setup: &Setup) -> Json {
-    list.iter().filter(|it| it.kind.is_released()).map(|it| finding(it, setup)).collect()
+/// Serializes the findings that the API lists in `findings`.
+fn main_findings(list: &[Finding], setup: &Setup) -> Json {
+    list.iter().filter(|it| it.kind.is_main_finding()).map(|it| finding(it, setup)).collect()
 }
 
 fn finding(finding: &Finding, setup: &Setup) -> Json {

@@ -125,7 +125,7 @@ mod tests {
     use super::{ItemId, UnknownItem};
 
     #[test]
-    fn ids_are_written_and_read_as_they_were_released() {
+    fn ids_are_written_and_read_back() {
         for (text, id) in [
             ("broker:1", ItemId::Broker(1)),
             ("broker:1:disk", ItemId::BrokerPart(1, "disk".to_owned())),

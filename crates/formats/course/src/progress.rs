@@ -8,9 +8,6 @@ use crate::predict::Answer;
 use crate::stored;
 
 /// Completed steps and answers for all lessons.
-///
-/// Released builds erase stored progress that has a field which they do not know, so new data needs a storage key of
-/// its own.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Progress {
     /// By lesson slug.

@@ -37,9 +37,8 @@ impl HarmKind {
         HarmKind::Rebalancing,
     ];
 
-    /// Returns whether the JavaScript API may list this kind in `findings`. Kinds that were added after the API was
-    /// released are left out, because existing programs do not expect them.
-    pub fn is_released(self) -> bool {
+    /// Returns whether the JavaScript API lists this kind in `findings`. It lists the others in `otherFindings`.
+    pub fn is_main_finding(self) -> bool {
         !matches!(self, HarmKind::Undelivered | HarmKind::Rebalancing)
     }
 

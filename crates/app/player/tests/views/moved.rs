@@ -287,7 +287,7 @@ fn a_harm_stays_the_headline_and_the_count_follows_it() {
 }
 
 #[test]
-fn the_overview_keeps_its_released_claim() {
+fn the_overview_claims_that_keys_were_rerouted() {
     let mut widget = Widget::new("overview\ntopic t partitions=3\np send t dave,kai client=java | librdkafka");
     widget.switch(&[1]);
     assert_eq!(claim(&widget.rested(640.0), &["key"]), "keys-rerouted dave");

@@ -63,7 +63,7 @@ fn recorded_until(question: &Question) -> Option<Duration> {
     }
 }
 
-/// The commands that are given before the run is read at `until`. Released files may rely on the exceptions.
+/// The commands that are given before the run is read at `until`.
 fn commands_by(asked: &Prediction, until: Duration) -> Vec<Planned> {
     let is_given = |planned: &&Planned| match asked.compute {
         Question::PartitionsUsed { .. } | Question::FirstRun { .. } | Question::PartitionsOfKey { .. } => true,
