@@ -41,7 +41,7 @@ pub fn focus_names(run: &Timeline<RunStats>) -> Vec<String> {
         names.extend(topic.partitions.iter().map(|partition| format!("{}-{}", topic.name, partition.partition)));
     }
 
-    names.sort_unstable();
+    names.sort();
     names.dedup();
     names
 }

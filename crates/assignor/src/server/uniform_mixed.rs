@@ -135,7 +135,7 @@ impl Builder<'_> {
 
     fn balancer(&self, topic: u32) -> Balancer {
         let mut members = self.subscribers[topic as usize].clone();
-        members.sort_by_key(|member| self.sizes[*member as usize]);
+        members.sort_by_cached_key(|member| self.sizes[*member as usize]);
         Balancer::new(members, &self.sizes)
     }
 

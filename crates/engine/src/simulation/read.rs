@@ -38,7 +38,7 @@ impl Simulation {
         let records_max = records_max.min(SNAPSHOT_RECORDS_MAX);
         let image = self.controller.image();
         let mut topics: Vec<_> = image.topics.iter().collect();
-        topics.sort_by_key(|(_, topic)| topic.number);
+        topics.sort_by_cached_key(|(_, topic)| topic.number);
         let link = |(from, to, link): (&protocol::ids::NodeId, &protocol::ids::NodeId, _)| LinkSnapshot {
             from: from.clone(),
             to: to.clone(),

@@ -53,7 +53,7 @@ impl Simulation {
 
         let Timers(mut timers) = timers;
         timers.retain(|timer| timer.until >= self.now());
-        timers.sort_by_key(|timer| timer.until);
+        timers.sort_by_cached_key(|timer| timer.until);
         timers
     }
 

@@ -191,7 +191,7 @@ impl<'a> RunFacts<'a> {
 
     pub fn labels(&self, names: &[&Name]) -> String {
         let mut labels: Vec<&str> = names.iter().map(|name| self.label(name)).collect();
-        labels.sort_unstable();
+        labels.sort();
         messages::list_at_most(labels, NAMED_MAX)
     }
 

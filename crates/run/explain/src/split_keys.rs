@@ -85,7 +85,7 @@ impl SplitKey {
 fn cause(key: &[u8], logs: &[&[Stored]]) -> Cause {
     let is_routed = |record: &Stored| record.route != Route::ByHand;
     let mut routed: Vec<&[Stored]> = logs.iter().filter_map(|it| Some(&it[it.iter().position(is_routed)?..])).collect();
-    routed.sort_by_key(|records| records[0].appended);
+    routed.sort_by_cached_key(|records| records[0].appended);
     let [home, [moved, ..], ..] = routed[..] else { return Cause::ByHand };
     let earlier = &home[..home.partition_point(|record| record.appended <= moved.appended)];
     let previous = earlier.iter().rfind(|record| is_routed(record));

@@ -125,7 +125,7 @@ impl Storing {
         let snapshot = entry.snapshot();
         let state = snapshot.partition(&target.partition.topic, target.partition.partition);
         let mut followers = Vec::from_iter(state.iter().flat_map(|state| &state.replicas).filter(|id| **id != broker));
-        followers.sort_unstable();
+        followers.sort();
 
         let (title, detail) = match self.writes.iter().find(|write| write.presence != Presence::Lost) {
             Some(first) => (

@@ -242,7 +242,10 @@ impl Metadata {
             self.leaders_version += 1;
             self.led = led(&self.topics);
         }
-        self.racks = LiteMap::from_iter(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
+        self.racks.clear();
+        for (id, broker) in &image.brokers {
+            self.racks.insert(*id, broker.rack.clone());
+        }
         if !pending.is_partial {
             self.refreshed = Some(now);
             self.due_by_age = Some(now + self.age_max - std::mem::take(&mut self.age_at_start));
@@ -328,5 +331,6 @@ fn led(topics: &Named<Rc<KnownTopic>>) -> LiteMap<u32, Rc<[(Name, u32)]>> {
             }
         }
     }
-    LiteMap::from_iter(led.into_iter().map(|(broker, partitions)| (broker, partitions.into())))
+    let shared = led.into_iter().map(|(broker, partitions)| (broker, partitions.into()));
+    LiteMap::from_sorted_store_unchecked(shared.collect())
 }

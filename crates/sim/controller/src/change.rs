@@ -141,7 +141,7 @@ impl<'a> Change<'a> {
         }
         self.elr.extend(&self.partition.isr);
         self.elr.retain(|replica| !self.isr.contains(replica) && self.unclean_shutdown != Some(*replica));
-        self.elr.sort_unstable();
+        self.elr.sort();
         self.elr.dedup();
     }
 

@@ -54,7 +54,7 @@ impl RackBrokers {
     }
 
     fn begin(&mut self, random: &mut JavaRandom) {
-        self.brokers.sort_unstable();
+        self.brokers.sort();
         if !self.brokers.is_empty() {
             self.offset = random.next_int(self.brokers.len() as u32);
         }
@@ -180,7 +180,7 @@ fn java_map_order(names: &[Option<String>]) -> Vec<Option<String>> {
         (hash ^ (hash >> 16)) & (capacity as u32 - 1)
     };
     let mut order = names.to_vec();
-    order.sort_by_key(bucket);
+    order.sort_by_cached_key(bucket);
     order
 }
 
@@ -227,7 +227,7 @@ mod tests {
                 place(&brokers, 12, 3, &mut JavaRandom::new(start)).expect("three racks hold three replicas")
             {
                 let mut racks: Vec<_> = replicas.iter().map(|id| rack_of(*id)).collect();
-                racks.sort_unstable();
+                racks.sort();
                 assert_eq!(racks, [0, 1, 2], "{replicas:?} from {start}");
             }
         }

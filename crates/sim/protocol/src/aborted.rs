@@ -18,7 +18,7 @@ impl AbortedFilter {
     /// From the producer ids and first offsets that a fetch response lists as aborted.
     pub fn new(aborted: &[(u64, u64)]) -> AbortedFilter {
         let mut ahead = aborted.to_vec();
-        ahead.sort_by_key(|(_, first)| std::cmp::Reverse(*first));
+        ahead.sort_by_cached_key(|(_, first)| std::cmp::Reverse(*first));
         AbortedFilter { ahead, ids: BTreeSet::new() }
     }
 

@@ -71,7 +71,7 @@ impl Entity {
     /// combined or a name is empty.
     pub fn new(parts: impl IntoIterator<Item = (EntityType, Option<String>)>) -> Option<Entity> {
         let mut parts: Vec<_> = parts.into_iter().collect();
-        parts.sort_by_key(|(kind, _)| *kind);
+        parts.sort_by_cached_key(|(kind, _)| *kind);
         let is_combination = matches!(parts[..], [_] | [(EntityType::User, _), (EntityType::Client, _)]);
         (is_combination && parts.iter().all(|(_, name)| name.as_deref() != Some(""))).then_some(Entity(parts))
     }

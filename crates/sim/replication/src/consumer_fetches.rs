@@ -148,7 +148,7 @@ impl ConsumerFetches {
             .map(|(_, value)| value)
             .filter(|it| it.may_find(partitions, replicas, cx))
             .collect();
-        ready.sort_by_key(|reader| reader.request);
+        ready.sort_by_cached_key(|reader| reader.request);
         ready.into_iter().for_each(|reader| reader.try_complete(replicas, uplink, cx, outbox));
     }
 }

@@ -358,7 +358,7 @@ impl Queue {
                 Body::Timer(_) => None,
             })
             .collect();
-        messages.sort_by_key(|message| message.id);
+        messages.sort_by_cached_key(|message| message.id);
         messages
     }
 }

@@ -9,6 +9,6 @@ pub fn kept(attention: &Attention, items: &[ItemId], count: usize) -> Vec<usize>
     let mut indexes = Vec::from_iter(0..items.len());
     indexes.sort_by_key(|index| (ranks[*index], *index));
     indexes.truncate(count);
-    indexes.sort_unstable();
+    indexes.sort();
     indexes
 }

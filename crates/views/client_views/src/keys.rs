@@ -256,7 +256,7 @@ fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Ke
     let ranked =
         keys.iter().enumerate().filter_map(|(place, key)| Some((attention.rank(&ItemId::key(&key.text))?, place)));
     let mut attended = Vec::from_iter(ranked);
-    attended.sort_unstable();
+    attended.sort();
     KeyMap {
         selected: selection(input, source, &keys),
         attended: attended.into_iter().map(|(_, place)| keys[place].text.clone()).collect(),
@@ -414,7 +414,7 @@ fn growth(input: &Input<'_>, source: &Source<'_>) -> Option<Action> {
 fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) {
     let others = |name: fn(&Source<'_>) -> String| {
         let mut names: Vec<String> = sources.iter().filter(|other| other.has_keys).map(name).collect();
-        names.sort_unstable();
+        names.sort();
         names.dedup();
         names.retain(|other| *other != name(source));
         let entry = |name: String| {

@@ -117,7 +117,7 @@ impl<'a> Topic<'a> {
                 picked.push(number);
             }
         }
-        picked.sort_unstable();
+        picked.sort();
         picked
     }
 }

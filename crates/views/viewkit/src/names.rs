@@ -69,7 +69,7 @@ impl<'a> ConsumerTones<'a> {
         names.retain(|name| seen.insert(*name));
         // Sort by label, so that colors do not depend on the order in which a scenario lists its consumers.
         let labelled = names.iter().take_while(|name| subject.labels.contains_key(**name)).count();
-        names[..labelled].sort_by_key(|name| subject.label(name));
+        names[..labelled].sort_by_cached_key(|name| subject.label(name));
         ConsumerTones::in_order(names)
     }
 

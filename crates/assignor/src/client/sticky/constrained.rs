@@ -124,7 +124,7 @@ impl Builder<'_> {
             return open;
         }
         let mut kept: Vec<TopicPartition> = kept.copied().collect();
-        kept.sort_by_key(key);
+        kept.sort_by_cached_key(key);
         let mut kept = kept.into_iter().peekable();
         layout.all().filter(|own| kept.next_if_eq(own).is_none()).collect()
     }

@@ -87,7 +87,7 @@ impl<'a> Builder<'a> {
         let topics = input.group.members.iter().flat_map(|member| member.topics);
         topics.for_each(|topic| subscribers[*topic as usize] += 1);
         let mut order = layout.by_name.clone();
-        order.sort_by_key(|topic| subscribers[*topic as usize]);
+        order.sort_by_cached_key(|topic| subscribers[*topic as usize]);
         let partitions =
             |topic: u32| (0..layout.partitions[topic as usize]).map(move |p| TopicPartition::new(topic, p));
         let mut owners = vec![NO_OWNER; layout.total as usize];
@@ -132,7 +132,7 @@ impl<'a> Builder<'a> {
             (self.subscribers[own.topic as usize], input.layout.name_rank[own.topic as usize], own.partition)
         };
         let mut kept: Vec<TopicPartition> = kept.copied().collect();
-        kept.sort_by_key(key);
+        kept.sort_by_cached_key(key);
         let mut kept = kept.into_iter().peekable();
         self.all.iter().copied().filter(|own| kept.next_if_eq(own).is_none()).collect()
     }

@@ -83,7 +83,7 @@ pub fn live_values<'a>(run: QueryInput<'a>, topic: &str, key: Option<&str>) -> O
         let asked = latest.into_iter().filter(|(known, _)| key.is_none_or(|key| key == *known));
         values.extend(asked.filter_map(|(_, value)| value));
     }
-    values.sort_unstable();
+    values.sort();
     Some(values)
 }
 

@@ -30,7 +30,7 @@ impl Reader<'_> {
                 None => lines.push(line),
             }
         }
-        later.sort_by_key(|(time, _)| *time);
+        later.sort_by_cached_key(|(time, _)| *time);
         later.into_iter().map(|(_, line)| line).collect()
     }
 

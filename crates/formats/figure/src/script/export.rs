@@ -156,7 +156,7 @@ fn end_state(snapshot: Snapshot) -> Value {
     let Snapshot { brokers, topics, consumers, transactions, group_offsets, groups, share_partitions, .. } = snapshot;
     let readers = consumers.into_iter().filter(|consumer| consumer.read_count > 0);
     let mut read = Vec::from_iter(readers.map(|consumer| (consumer.name, consumer.read_count)));
-    read.sort_unstable();
+    read.sort();
     let brokers = Vec::from_iter(brokers.into_iter().map(|broker| (broker.id, broker.state)));
     let mut state = json!([brokers, topics, read, transactions, group_offsets, groups, share_partitions]);
     drop_numbering(&mut state);

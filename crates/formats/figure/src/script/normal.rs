@@ -22,7 +22,7 @@ pub fn is_same_entry(one: &Scripted, other: &Scripted) -> bool {
 /// Returns the scripted commands of the scenario's selected variant, sorted by time.
 pub fn script(scenario: &Scenario) -> Vec<Scripted> {
     let mut script = scenario.chosen().script;
-    script.sort_by_key(|entry| entry.at);
+    script.sort_by_cached_key(|entry| entry.at);
     script
 }
 

@@ -148,7 +148,7 @@ fn drains(writer: &Writer, time: Duration) -> Vec<String> {
     let producers = writer.cursor.names.producers.iter();
     let mut rates =
         Vec::from_iter(producers.filter_map(|it| Some((writer.cursor.full_batch(it)?.rate(time), quote(it)))));
-    rates.sort_by_key(|(rate, _)| rate.replace('0', "").len());
+    rates.sort_by_cached_key(|(rate, _)| rate.replace('0', "").len());
     rates.iter().map(|(rate, name)| format!("{} drain={rate} producer={name}", action("cluster", Verb::Set))).collect()
 }
 

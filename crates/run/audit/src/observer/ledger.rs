@@ -40,7 +40,7 @@ impl Audit {
             }
         }
         ledger.extend(rest.into_iter().map(|span| (span, Processed::NotYet)));
-        ledger.sort_by_key(|(span, _)| span.0);
+        ledger.sort_by_cached_key(|(span, _)| span.0);
         ledger
     }
 }

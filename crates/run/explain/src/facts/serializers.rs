@@ -72,7 +72,7 @@ fn sent_keys<'a>(run: &RunFacts<'a>) -> Vec<Sent<'a>> {
         };
         sent.extend(texts.into_iter().map(|key| Sent { topic, key, encoding }));
     }
-    sent.sort_unstable();
+    sent.sort();
     sent.dedup();
     sent
 }

@@ -31,7 +31,7 @@ pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
         }
     }
     // One failed broker often causes several of these, and a partition that cannot be used at all matters most.
-    all.sort_by_key(|troubled| !matches!(troubled.kind, Kind::Offline | Kind::LeaderDown | Kind::LeaderCutOff));
+    all.sort_by_cached_key(|troubled| !matches!(troubled.kind, Kind::Offline | Kind::LeaderDown | Kind::LeaderCutOff));
     for troubled in &all {
         let mut explanation = match troubled.kind {
             Kind::Offline => offline(run, troubled),

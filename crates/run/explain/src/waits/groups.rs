@@ -185,7 +185,7 @@ fn unassigned(run: &RunFacts<'_>, state: &GroupSnapshot) -> Option<Explanation> 
     members.retain(|member| member.is_subscribed && !member.is_share && member.state == ConsumerState::Running);
     let mut assigned: Vec<&TopicPartition> =
         state.members.iter().flat_map(|own| own.assigned.iter().chain(&own.target)).collect();
-    assigned.sort_unstable();
+    assigned.sort();
     let mut partitions = Vec::new();
     for topic in run.snapshot.user_topics().filter(|topic| members.iter().any(|member| member.reads(&topic.name))) {
         let all =

@@ -34,7 +34,7 @@ impl Starts {
         let scripted = scenario.script.iter().map(|it| (Moment { time: Time(it.at.0), sequence: 0 }, &it.command));
         let later = scripted.chain(commands.iter().map(|timed| (timed.moment, &*timed.command)));
         all.extend(later.filter(|(_, command)| is_kept(command)).map(|(at, command)| (at, command.clone())));
-        all.sort_by_key(|(moment, _)| *moment);
+        all.sort_by_cached_key(|(moment, _)| *moment);
         Starts(all)
     }
 

@@ -66,7 +66,7 @@ impl<'a> Carrier<'a> {
         };
         let switched = SWITCHES.iter().filter_map(|switch| changed(switch.name)).collect();
         let mut script: Vec<&Scripted> = to.script.iter().filter(|entry| to.includes(&entry.only)).collect();
-        script.sort_by_key(|entry| entry.at);
+        script.sort_by_cached_key(|entry| entry.at);
         script.reverse();
         let mut carrier = Carrier { from, to, commands, switched, programs: Vec::new(), script, renamed: Vec::new() };
         if changed("transactions").is_some() {

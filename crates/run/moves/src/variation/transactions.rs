@@ -69,7 +69,7 @@ pub fn set_of_producer(spec: &mut ProducerSpec, id: Option<&str>) {
 
 pub fn set_of_producers(scenario: &mut Scenario, is_on: bool) {
     let mut names: Vec<String> = concerned(scenario).map(|spec| spec.name.clone()).collect();
-    names.sort_unstable();
+    names.sort();
     names.dedup();
     let needs_calls = is_on && !producers(scenario).any(has_id);
     for name in &names {
@@ -91,7 +91,7 @@ fn add_calls(scenario: &mut Scenario, name: &str) {
         only: spec.only.clone(),
     });
     let mut entries = std::mem::take(&mut scenario.script);
-    entries.sort_by_key(|entry| entry.at);
+    entries.sort_by_cached_key(|entry| entry.at);
     let mut complete = |Scripted { at, command, only }| {
         program.complete(command).into_iter().map(move |command| Scripted { at, command, only: only.clone() })
     };

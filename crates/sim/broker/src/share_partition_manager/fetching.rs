@@ -138,7 +138,7 @@ impl SharePartitionManager {
             Some((serving.wait_end(outbox.now())?.0, *id))
         };
         let mut queue: Vec<(u64, u64)> = self.requests.iter().filter_map(place).collect();
-        queue.sort_unstable();
+        queue.sort();
         queue.into_iter().for_each(|(_, id)| self.try_complete_fetch(id, logs, cx, outbox));
         self.arm_timer(cx, outbox);
     }

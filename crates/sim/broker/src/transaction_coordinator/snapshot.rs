@@ -40,9 +40,9 @@ impl TransactionCoordinator {
             let known = state_record::read(&id, state?);
             Some((id, Rc::new(known)))
         });
-        let ids: LiteMap<Name, Rc<TransactionMetadata>> = match known {
-            Some(known) => known.clone(),
-            None => LiteMap::from_iter(from_log),
+        let ids: Vec<(Name, Rc<TransactionMetadata>)> = match known {
+            Some(known) => known.as_slice().to_vec(),
+            None => from_log.collect(),
         };
         for (id, known) in ids {
             let log = logs.remove(&id).unwrap_or_default();

@@ -96,7 +96,7 @@ impl Consumer {
         self.subscriptions.is_manual = true;
         self.thread.is_idle = false;
         let mut partitions = partitions;
-        partitions.sort_unstable();
+        partitions.sort();
         self.subscriptions.set_assignment(&partitions);
         self.subscriptions.restart_stopped();
         self.subscriptions.want_assigned(outbox.now(), &mut self.client);

@@ -261,7 +261,7 @@ impl Consumer {
         if may_commit {
             self.commit_revoked(&removed, outbox);
         }
-        owned.sort_unstable();
+        owned.sort();
         self.subscriptions.set_assignment(&owned);
         self.subscriptions.emit_assignment(outbox);
     }

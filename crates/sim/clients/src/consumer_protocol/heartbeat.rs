@@ -187,7 +187,7 @@ impl Member {
         let is_joining = self.state == ClientMemberState::Joining;
         let Subscription { topics, pattern } = &self.subscription;
         let mut sorted = topics.clone();
-        sorted.sort_unstable();
+        sorted.sort();
         let sent = &mut self.sent;
         let interval = is_joining || sent.poll_interval != Some(self.settings.poll_interval);
         let sends_topics = is_joining || sent.topics.as_ref() != Some(&sorted);

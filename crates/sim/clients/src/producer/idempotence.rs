@@ -383,7 +383,7 @@ fn renumber(
         .filter(|batch| !batch.records.is_empty())
         .filter_map(|batch| Some((place(batch)?, batch)))
         .collect();
-    batches.sort_by_key(|(place, _)| *place);
+    batches.sort_by_cached_key(|(place, _)| *place);
     for (_, batch) in batches {
         batch.is_renumbered = true;
         let ProducerIdentity { producer_id, epoch } = renewed.identity;

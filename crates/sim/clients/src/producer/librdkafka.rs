@@ -307,7 +307,7 @@ impl Librdkafka {
         let late = |(broker, deadline): (u32, Time)| (deadline <= now).then_some(broker);
         let produce = self.sender.requests().values().map(|request| (request.broker, request.deadline));
         let mut brokers: Vec<u32> = produce.chain(self.request_deadlines()).filter_map(late).collect();
-        brokers.sort_unstable();
+        brokers.sort();
         brokers.dedup();
         let (sender, mut context) = self.sender_with_context();
         for broker in brokers {

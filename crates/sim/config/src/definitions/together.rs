@@ -65,23 +65,23 @@ fn librdkafka_warnings(settings: &Settings<'_>, given: &BTreeMap<String, String>
 
 /// Checks the configs of one topic, one by one and then together.
 pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), ConfigRefusal> {
-    let mut lag: LiteMap<_, _> =
-        LiteMap::from_iter([("min.compaction.lag.ms", 0), ("max.compaction.lag.ms", i64::MAX)]);
     // `LogConfig` validates all names before any value.
     if let Some(unknown) = given.keys().find(|name| super::topic_definitions().iter().all(|known| known.name != **name))
     {
         return Err(super::suggest::unknown_topic_config(unknown));
     }
     let mut given: Vec<_> = given.iter().collect();
-    given.sort_by_key(|(name, _)| super::topic::parse_position(name));
+    given.sort_by_cached_key(|(name, _)| super::topic::parse_position(name));
+    let mut min = 0;
+    let mut max = i64::MAX;
     for (name, text) in given {
         let value = validate_topic(name, text)?;
-        if let (Some(entry), Some(number)) = (lag.get_mut(name.as_str()), value.as_int()) {
-            *entry = number;
+        match (name.as_str(), value.as_int()) {
+            ("min.compaction.lag.ms", Some(lag)) => min = lag,
+            ("max.compaction.lag.ms", Some(lag)) => max = lag,
+            _ => {}
         }
     }
-    let min = lag[&"min.compaction.lag.ms"];
-    let max = lag[&"max.compaction.lag.ms"];
     if min <= max {
         return Ok(());
     }

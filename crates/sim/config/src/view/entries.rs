@@ -168,7 +168,7 @@ impl<'a> ConfigView<'a> {
                 synonyms.push((ConfigSource::DefaultConfig, *synonym, default));
             }
         }
-        synonyms.sort_by_key(|(source, ..)| *source);
+        synonyms.sort_by_cached_key(|(source, ..)| *source);
         let shown = synonyms.into_iter().skip_while(|(_, synonym, _)| *synonym != name);
         shown
             .map(|(source, synonym, value)| ConfigSynonym { source, name: synonym.to_string(), value: Some(value) })

@@ -63,7 +63,7 @@ impl Controller {
         }
         let without = |from: &[u32], other: &[u32]| {
             let mut rest: Vec<u32> = from.iter().copied().filter(|replica| !other.contains(replica)).collect();
-            rest.sort_unstable();
+            rest.sort();
             rest
         };
         let adding = without(target, &before.replicas);

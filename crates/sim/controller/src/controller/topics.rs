@@ -233,7 +233,7 @@ impl Controller {
             return Err(invalid_assignment("The manual partition assignment includes an empty replica list."));
         }
         let mut sorted = replicas.to_vec();
-        sorted.sort_unstable();
+        sorted.sort();
         for (at, broker) in sorted.iter().enumerate() {
             if !self.image.brokers.contains_key(broker) {
                 return Err(invalid_assignment(format!(

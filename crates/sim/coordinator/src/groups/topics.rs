@@ -33,7 +33,8 @@ impl<'a> Topics<'a> {
             return 0;
         }
         let rack = |(id, broker): (&u32, &BrokerImage)| Some((*id, Hash::of(broker.rack.as_ref()?)));
-        let racks: LiteMap<u32, u64> = LiteMap::from_iter(self.image.brokers.iter().filter_map(rack));
+        let in_order = self.image.brokers.iter().filter_map(rack);
+        let racks: LiteMap<u32, u64> = LiteMap::from_sorted_store_unchecked(in_order.collect());
         let mut hash = Hash::default();
         for name in &self.names {
             let topic = &self.image.topics[*name];
@@ -85,7 +86,7 @@ impl<'a> Topics<'a> {
 
     /// Converts numbered partitions back, sorted.
     pub fn partitions(&self, mut places: Vec<Place>) -> Rc<[TopicPartition]> {
-        places.sort_unstable();
+        places.sort();
         let name = |place: Place| TopicPartition {
             topic: Rc::clone(self.names[place.topic as usize]),
             partition: place.partition,

@@ -93,7 +93,7 @@ impl GroupMemberSnapshot {
     /// running broker).
     pub fn described(&self) -> Vec<TopicPartition> {
         let mut described = [&self.assigned[..], &self.revoking].concat();
-        described.sort_unstable();
+        described.sort();
         described
     }
 }

@@ -72,7 +72,7 @@ impl Log {
         });
         let mut times: Vec<Time> = lags.map(time_of).filter(|time| *time > now).collect();
         times.push(now);
-        times.sort_unstable();
+        times.sort();
         times.dedup();
         times.into_iter().find(|time| self.is_cleanable(*time))
     }

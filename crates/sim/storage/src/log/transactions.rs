@@ -54,8 +54,12 @@ impl Transactions {
 
     /// Rebuilds the open transactions from a producer snapshot.
     pub(crate) fn load(&mut self, states: &ProducerStates) {
-        let open = states.iter().filter_map(|(id, state)| Some((state.transaction_start?, id)));
-        self.ongoing = LiteMap::from_iter(open);
+        self.ongoing.clear();
+        for (id, state) in states.iter() {
+            if let Some(start) = state.transaction_start {
+                self.ongoing.insert(start, id);
+            }
+        }
         self.are_used |= !self.ongoing.is_empty();
         self.unreplicated.clear();
     }

@@ -67,7 +67,7 @@ impl Log {
         let snapshots = self.snapshots.iter();
         files.extend(snapshots.map(|(offset, states)| (Files::snapshot(*offset), Files::snapshot_bytes(states))));
         files.extend(self.files.waiting(now));
-        files.sort_unstable();
+        files.sort();
         files
     }
 }

@@ -127,7 +127,7 @@ impl<'a> Model<'a> {
         // Sorting the brokers by rack makes each rack a contiguous range.
         let broker = |state: &'a BrokerSnapshot| {
             let mut slots = slots.remove(&state.id).unwrap_or_default();
-            slots.sort_unstable();
+            slots.sort();
             slots.dedup();
             let zone = || input.subject.labels.get(&format!("zone:{}", state.id)).map(String::as_str);
             Broker { state, rack: state.rack.as_deref().filter(|rack| !rack.is_empty()).or_else(zone), slots }
@@ -144,7 +144,7 @@ impl<'a> Model<'a> {
             && clients.iter().any(|client| client.group().is_some());
         if has_group_boxes {
             let groups: Vec<_> = clients.iter().map(Client::group).collect();
-            clients.sort_by_key(|client| groups.iter().position(|group| *group == client.group()));
+            clients.sort_by_cached_key(|client| groups.iter().position(|group| *group == client.group()));
         }
         let keys = Vec::from_iter(BTreeSet::from_iter(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
         let attention = Attention::new(input);
@@ -166,7 +166,7 @@ impl<'a> Model<'a> {
             if of_replicas.contains(key) { Some(0) } else { self.attention.rank(&ItemId::Partition(self.name(*key))) }
         };
         let mut ranked = Vec::from_iter(self.keys.iter().filter_map(|key| Some((rank(key)?, *key))));
-        ranked.sort_unstable();
+        ranked.sort();
         ranked.into_iter().take(ATTENDED_MAX).map(|(_, key)| key).collect()
     }
 

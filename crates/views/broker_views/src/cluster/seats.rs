@@ -41,7 +41,7 @@ pub fn line_up(model: &Model<'_>, mut clients: Vec<usize>, room: Area, rows: usi
         let rank = |index: usize| model.attention.rank(&model.clients[index].item());
         clients.sort_by_key(|index| (rank(*index).unwrap_or(u8::MAX), turn(*index)));
         hidden = Some(clients.split_off(capacity - 1));
-        clients.sort_unstable();
+        clients.sort();
     }
     let places: Vec<_> = clients.into_iter().map(|client| vec![client]).chain(hidden).collect();
     let columns = places.len().div_ceil(rows);

@@ -101,7 +101,7 @@ impl<'a> Model<'a> {
         };
         let is_listed = |id: u32| survey.brokers.contains(&id) || state.is_some_and(|it| it.replicas.contains(&id));
         let mut replicas: Vec<_> = snapshot.brokers.iter().filter(|broker| is_listed(broker.id)).map(replica).collect();
-        replicas.sort_by_key(|replica| replica.id);
+        replicas.sort_by_cached_key(|replica| replica.id);
 
         // The offsets are the leader's or, without a leader, the highest of any replica.
         let highest = |of: fn(&ReplicaSnapshot) -> u64| leader.map(of).or(logs.iter().map(of).max()).unwrap_or(0);
@@ -169,7 +169,7 @@ impl<'a> Model<'a> {
     /// The ids of the replicas that pass a test.
     pub fn ids(&self, test: impl Fn(&Replica<'a>) -> bool) -> Vec<u32> {
         let mut ids = Vec::from_iter(self.replicas.iter().filter(|it| test(it)).map(|it| it.id));
-        ids.sort_unstable();
+        ids.sort();
         ids
     }
 
@@ -273,7 +273,7 @@ impl<'a> Model<'a> {
     /// The offsets below the high watermark that only one broker holds.
     pub fn single_copies(&self) -> Range<u64> {
         let mut ends = Vec::from_iter(self.replicas.iter().map(Replica::shared_end));
-        ends.sort_unstable();
+        ends.sort();
         // The second longest log ends where the second copies end.
         let copied_end = ends.iter().rev().nth(1).copied().unwrap_or(0);
         copied_end.max(self.start()).min(self.high_watermark)..self.high_watermark

@@ -205,6 +205,6 @@ fn groups(run: &Run<'_>, topic: &str) -> Vec<Group> {
             None => groups.push(Group { name: name.clone(), processing, members }),
         }
     }
-    groups.sort_by_key(|group| u64::MAX - group.processing);
+    groups.sort_by_cached_key(|group| u64::MAX - group.processing);
     groups
 }

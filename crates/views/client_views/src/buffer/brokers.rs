@@ -81,7 +81,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         };
         brokers.sort_by_key(|broker| (rank(broker), broker.outage.is_none(), broker.partitions.is_empty()));
         brokers.truncate(slots - 1);
-        brokers.sort_by_key(|broker| broker.id);
+        brokers.sort_by_cached_key(|broker| broker.id);
         picture.add(shapes::omitted(&model.id("more-brokers"), last.inset(4.0, 0.0), &[(hidden, "broker")]));
     }
     let area = |index| Area { height: slot(index).height.min(92.0), ..slot(index) };
@@ -89,7 +89,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     // The branches share a trunk, which the working ones paint over the broken ones.
     if layout.is_wide {
         let mut branches: Vec<_> = brokers.iter().enumerate().collect();
-        branches.sort_by_key(|(_, broker)| broker.outage.is_none());
+        branches.sort_by_cached_key(|(_, broker)| broker.outage.is_none());
         for (index, broker) in branches {
             branch(picture, model, broker, area(index), layout.thread.y + PIPE_Y);
         }

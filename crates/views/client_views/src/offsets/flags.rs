@@ -159,7 +159,7 @@ pub fn of(input: &Input<'_>, log: &Log<'_>) -> Vec<Flag> {
 
     // The log start offset is only worth a label once it has advanced.
     flags.extend((log.start > 0).then(|| edge("log-start", tr!("Log start offset"), log.start)));
-    flags.sort_by_key(|flag| flag.offset);
+    flags.sort_by_cached_key(|flag| flag.offset);
     flags
 }
 

@@ -31,8 +31,8 @@ pub fn width(input: &Input<'_>, room: f32) -> Option<f32> {
 /// Places one card per consumer, aligned with that consumer's arrows if possible. Returns the bottom edge.
 pub fn place(wires: &[Card], column: Area, cards: &mut Vec<Card>, frames: &mut Vec<(String, Area)>) -> f32 {
     let mut ordered = Vec::from_iter(wires);
-    ordered.sort_by_key(|wire| wires.iter().take_while(|it| it.flag.names != wire.flag.names).count() as u64);
-    ordered.sort_by_key(|wire| wires.iter().take_while(|it| it.flag.group != wire.flag.group).count() as u64);
+    ordered.sort_by_cached_key(|wire| wires.iter().take_while(|it| it.flag.names != wire.flag.names).count() as u64);
+    ordered.sort_by_cached_key(|wire| wires.iter().take_while(|it| it.flag.group != wire.flag.group).count() as u64);
     let has_one_group = wires.iter().all(|it| it.flag.group == wires[0].flag.group);
     let mut bottom = column.y;
     for group in ordered.chunk_by(|a, b| a.flag.group == b.flag.group) {

@@ -170,7 +170,7 @@ fn drop_columns(model: &Model<'_>, logs: &mut Vec<Log<'_>>, width: f32) -> usize
     let attention = Attention::new(&model.input);
     let rank = |log: &Log<'_>| attention.rank(&ItemId::partition(&log.name)).unwrap_or(u8::MAX);
     let mut places = Vec::from_iter(logs.iter().zip(0..).map(|(log, place)| (rank(log), log.final_end == 0, place)));
-    places.sort_unstable();
+    places.sort();
     places.truncate(columns);
     let mut numbers = 0_usize..;
     logs.retain(|_| numbers.next().is_some_and(|own| places.iter().any(|(.., place)| *place == own)));

@@ -313,7 +313,7 @@ fn attended_partitions(model: &Model<'_>) -> Vec<u32> {
     };
     let numbers = 0..model.topic.lane_count() as u32;
     let mut ranked = Vec::from_iter(numbers.filter_map(|number| Some((rank(number)?, number))));
-    ranked.sort_unstable();
+    ranked.sort();
     ranked.into_iter().map(|(_, number)| number).collect()
 }
 

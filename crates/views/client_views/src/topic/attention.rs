@@ -128,7 +128,7 @@ fn givers<'a>(model: &Model<'a>) -> Vec<&'a str> {
     }
     let with_age = |consumer: &Consumer<'a>| Some((events_since_giving_up(model, consumer.name)?, consumer.name));
     let mut givers = Vec::from_iter(model.consumers.iter().filter_map(with_age));
-    givers.sort_by_key(|(age, _)| *age as u32);
+    givers.sort_by_cached_key(|(age, _)| *age as u32);
     givers.into_iter().map(|(_, name)| name).collect()
 }
 

@@ -133,7 +133,7 @@ fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a 
         let rank = |id: u32| attention.rank(&ItemId::Broker(id)).map_or(usize::MAX, usize::from);
         shown.sort_by_key(|broker| (rank(broker.id), broker.state == BrokerState::Running));
         let hidden = shown.split_off(slots - 1);
-        shown.sort_by_key(|broker| broker.id);
+        shown.sort_by_cached_key(|broker| broker.id);
         let ids: Vec<String> = hidden.iter().map(|broker| broker.id.to_string()).collect();
         let hidden = ids.iter().map(|id| (id.as_str(), Tone::Ink, true)).collect();
         picture.add(card::rest(Noun::Broker, row.column(slots - 1, slots, gap::MEDIUM), hidden, 0));

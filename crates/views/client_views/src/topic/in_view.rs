@@ -40,10 +40,12 @@ pub fn topics_in_view<'a>(
     let mut used: Vec<&str> = producers.flat_map(|producer| writes(scenario, producer)).collect();
     used.extend(consumers.flat_map(reads).map(|(topic, _)| topic));
     used.extend(logs::focused_topic(snapshot, named).map(|(topic, _)| topic));
-    names.sort_by_key(|name| !used.contains(name));
+    names.sort_by_cached_key(|name| !used.contains(name));
     if names.len() > TOGETHER_MAX.0 || partitions > TOGETHER_MAX.1 {
         if subject.options.is_live && used.is_empty() {
-            names.sort_by_key(|name| touched.iter().position(|id| *id == ItemId::topic(name)).unwrap_or(usize::MAX));
+            names.sort_by_cached_key(|name| {
+                touched.iter().position(|id| *id == ItemId::topic(name)).unwrap_or(usize::MAX)
+            });
         }
         names.truncate(1);
     }

@@ -275,7 +275,7 @@ impl<'a> Model<'a> {
         }
 
         // Put the members of each group next to each other, and then index their positions by partition.
-        self.consumers.sort_by_key(|consumer| consumer.reader);
+        self.consumers.sort_by_cached_key(|consumer| consumer.reader);
         for (place, consumer) in self.consumers.iter().enumerate() {
             for (topic, partition, position) in consumer.now.into_iter().flat_map(assigned) {
                 self.positions.entry((partition, topic)).or_default().push((place, position));

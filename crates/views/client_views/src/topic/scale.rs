@@ -136,7 +136,7 @@ fn key_list(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
     }
     let mut keys = Vec::from_iter(key_counts(&lane.log)?.into_keys().filter(|key| !key.is_empty()));
     // This puts `user-2` before `user-10`.
-    keys.sort_by_key(|key| key.len());
+    keys.sort_by_cached_key(|key| key.len());
     let wording = |count: usize| {
         let named = keys[..count].join(", ");
         if count < keys.len() { tr!("{keys} and others", keys = named) } else { named }

@@ -292,7 +292,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for lane in &layout.lanes {
         let mut reached = 0;
         let mut spans: Vec<_> = model.spans.iter().filter(|span| span.is_in(&lane.log)).collect();
-        spans.sort_by_key(|span| span.offsets.start);
+        spans.sort_by_cached_key(|span| span.offsets.start);
         for span in spans {
             // Clip the span to the visible records that no earlier span covers.
             let first = lane.first().max(lane.log.start).max(reached);

@@ -58,7 +58,7 @@ fn flags(model: &Model<'_>, lane: &Lane<'_>) -> Vec<Flag> {
     let start = (is_wide && offset > lane.window.0).then_some(start);
 
     let mut flags = Vec::from_iter([start, committed, position].into_iter().flatten());
-    flags.sort_by_key(|flag| flag.offset);
+    flags.sort_by_cached_key(|flag| flag.offset);
     flags
 }
 

@@ -54,7 +54,7 @@ fn partitions(run: &Run<'_>, group: &str, members: &[Member<'_>]) -> Vec<TopicPa
             topic.partitions.iter().map(|it| TopicPartition { topic: topic.name.clone(), partition: it.partition });
         all.extend(own.filter(|it| names.contains(&&*topic.name) || names.contains(&it.to_string().as_str())));
     }
-    all.sort_unstable();
+    all.sort();
     all.dedup();
     all
 }
@@ -69,7 +69,7 @@ impl<'a> Model<'a> {
         let mut partitions = partitions(run, group, &members);
         let focused = members.iter().find(|member| member.name == focus);
         let is_owned = |partition: &TopicPartition| focused.is_some_and(|it| it.position(partition).is_some());
-        partitions.sort_by_key(|it| !(&*it.topic == focus || it.to_string() == focus || is_owned(it)));
+        partitions.sort_by_cached_key(|it| !(&*it.topic == focus || it.to_string() == focus || is_owned(it)));
         let logs = partitions.into_iter().map(|partition| Log::new(run, group, partition, &members)).collect();
         let groups = BTreeSet::from_iter(run.last.consumers.iter().filter_map(group_of)).into_iter().collect();
         Model { input, group, groups, members, logs }

@@ -127,7 +127,7 @@ fn pin_label(model: &Model<'_>, change: &Change) -> String {
     let near = model.activities[first..].iter().take_while(|activity| activity.time().since(change.time).0 <= TOGETHER);
     let partitions = near.filter(|activity| activity.kind == change.kind).flat_map(|activity| activity.partitions);
     let mut rows: Vec<usize> = partitions.filter_map(|partition| model.ledger.place(partition)).collect();
-    rows.sort_unstable();
+    rows.sort();
     change.kind.sentence_with(&model.roster.list(&change.members), change.members.len(), &model.ledger.list(&rows))
 }
 

@@ -161,7 +161,7 @@ impl<'a> Model<'a> {
         let gets = self.past().iter().filter(|activity| activity.kind == Kind::Gets && activity.time() >= start);
         let assigned = gets.flat_map(|activity| activity.partitions);
         let mut rows: Vec<usize> = assigned.filter_map(|partition| self.ledger.place(partition)).collect();
-        rows.sort_unstable();
+        rows.sort();
         for row in rows.into_iter().rev().take(cue.phase.into()) {
             let gap = self.ledger.rows[row].within(start, self.input.now).iter().find(|span| span.owner.is_none());
             self.partitions[row] = Ownership { unowned_since: gap.map(|gap| gap.from), ..Ownership::default() };
@@ -174,7 +174,7 @@ impl<'a> Model<'a> {
         let departed = members.iter().filter(|member| member.has_departed()).map(|member| member.place);
         let ended = |member: usize| (self.latest(member, &[Kind::Leaves, Kind::ShutsDown, Kind::IsRemoved]), member);
         let mut dropped: Vec<_> = departed.filter(is_added).map(ended).collect();
-        dropped.sort_unstable();
+        dropped.sort();
         dropped.truncate(dropped.len().saturating_sub(DEPARTED_MAX));
         members.retain(|member| dropped.iter().all(|(_, other)| *other != member.place));
     }
@@ -268,7 +268,7 @@ impl<'a> Model<'a> {
             if is_decided && let Some(record) = member.record {
                 let target = if is_classic { &record.assigned } else { &record.target };
                 member.target = target.iter().filter_map(|partition| self.ledger.place(partition)).collect();
-                member.target.sort_unstable();
+                member.target.sort();
             }
 
             // Only a member whose process still exists can receive or load a partition.
@@ -468,7 +468,7 @@ impl<'a> Model<'a> {
         }
 
         // The steps of each member add up to zero, so one running sum finds the peak of all cards.
-        steps.sort_unstable();
+        steps.sort();
         let levels = steps.iter().scan(0, |level, step| {
             *level += step.2;
             Some((*level).max(0) as usize)

@@ -111,7 +111,7 @@ impl Slots {
             // Outlines give way when a card is full.
             slots.sort_by_key(|&(_, row, content)| (content, row));
             slots.truncate(room);
-            slots.sort_unstable();
+            slots.sort();
             slots.into_iter().map(|(_, row, content)| (row, content)).collect()
         };
         Slots(cards.into_iter().map(arrange).collect())

@@ -147,7 +147,7 @@ fn all(model: &Model<'_>) -> Vec<Entry> {
         let steps = model.members.iter().filter_map(|member| next_step(model, member));
         waits.extend(steps.filter(|step| step.until > model.input.now).min_by_key(|step| step.until));
     }
-    waits.sort_by_key(|wait| wait.until);
+    waits.sort_by_cached_key(|wait| wait.until);
     waits
 }
 

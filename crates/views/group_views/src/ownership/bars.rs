@@ -150,7 +150,7 @@ impl Bars<'_> {
     pub fn pauses(&self, row: &Row) -> Vec<Pause> {
         let mut pauses = pauses::of(row);
         pauses.retain(|pause| pause.to > self.axis.from && pause.from <= self.axis.to);
-        pauses.sort_by_key(|pause| pause.cause == Cause::NoOwner);
+        pauses.sort_by_cached_key(|pause| pause.cause == Cause::NoOwner);
         pauses
     }
 

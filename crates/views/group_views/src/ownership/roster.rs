@@ -40,7 +40,7 @@ impl<'a> Roster<'a> {
         }
         // Labels keep their order, whichever member a scenario lists first.
         if roster.names.iter().all(|name| subject.labels.contains_key(*name)) {
-            roster.names.sort_by_key(|name| subject.label(name));
+            roster.names.sort_by_cached_key(|name| subject.label(name));
             roster.places = roster.names.iter().copied().zip(0..).collect();
         }
         roster

@@ -105,7 +105,7 @@ impl<'a> List<'a> {
         // Collect this list's outputs in the order in which they were appended.
         let mut outputs = model.derived.clone();
         outputs.retain(|(_, entry)| self.holds(entry));
-        outputs.sort_by_key(|(_, entry)| entry.appended);
+        outputs.sort_by_cached_key(|(_, entry)| entry.appended);
 
         // Show the records' contents if they all fit, and otherwise their tags. The oldest badges are hidden first.
         let room = row.width - EARLIER_WIDTH;

@@ -103,7 +103,7 @@ impl<'a> Grid<'a> {
                 lines.extend((1..length.div_ceil(columns)).map(|_| (index, Priority::Normal)));
             }
         }
-        lines.sort_by_key(|(index, _)| *index);
+        lines.sort_by_cached_key(|(index, _)| *index);
         Grid { model, logs, gutter, columns, lines }
     }
 

@@ -73,7 +73,7 @@ pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Con
         };
         records.extend(partition.log().iter().filter(is_data).map(|record| (lane, record)));
     }
-    records.sort_by_key(|(_, record)| record.appended);
+    records.sort_by_cached_key(|(_, record)| record.appended);
     let is_whole =
         |partition: &Partition<'_>| partition.log().first().is_none_or(|first| first.offset <= partition.first_offset);
     let is_complete = records.len() < RECENT_MAX && partitions.iter().all(is_whole);

@@ -200,7 +200,7 @@ fn read_beside(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<Topi
 
 fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<&str>) -> Vec<TopicPartition> {
     let mut topics: Vec<_> = last.topics.iter().filter(|topic| !touched.is_empty() || !topic.is_internal).collect();
-    topics.sort_by_key(|topic| topic.is_internal);
+    topics.sort_by_cached_key(|topic| topic.is_internal);
     let all = topics.into_iter().flat_map(partitions_of);
     let mut partitions: Vec<_> = if touched.is_empty() {
         all.take(IDLE_PARTITIONS).collect()

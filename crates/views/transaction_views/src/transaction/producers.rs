@@ -113,7 +113,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
     let is_minor = |place: &usize| {
         subject.declares_added && !model.participants.ids.is_empty() && producers[*place].transactional_id.is_none()
     };
-    order.sort_by_key(|place| u32::from(is_minor(place)));
+    order.sort_by_cached_key(|place| u32::from(is_minor(place)));
     let requested = subject.options.first_producer.as_deref().or(subject.focus.as_deref());
     let chosen = if shown < producers.len() { requested } else { None };
 
@@ -132,7 +132,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
         rank.map_or(u32::MAX, u32::from)
     });
     kept.truncate(shown);
-    order.sort_by_key(|place| u32::from(!kept.contains(place)));
+    order.sort_by_cached_key(|place| u32::from(!kept.contains(place)));
 
     // Draw the cards, and a row that counts the other producers. Clicking the row shows the next page.
     let mut cards = vec![None; producers.len()];

@@ -192,6 +192,6 @@ fn long_transaction(partition: &Partition<'_>) -> u64 {
         .chain([&partition.final_offset])
         .map(|end| end.saturating_sub(std::mem::replace(&mut start, end + 1)));
     let mut lengths: Vec<u64> = lengths.collect();
-    lengths.sort_unstable();
+    lengths.sort();
     lengths[lengths.len() - 1 - lengths.len() / 4]
 }

@@ -82,7 +82,7 @@ impl<'a> StateLog<'a> {
         for entry in &mut entries {
             entry.moment = moments.get(&(entry.transactional_id, entry.offset)).copied().unwrap_or_default();
         }
-        entries.sort_by_key(|entry| entry.moment);
+        entries.sort_by_cached_key(|entry| entry.moment);
         entries.drain(..entries.len().saturating_sub(ENTRIES_MAX));
 
         // Append the future entries. A decision is always followed by its completion, which must not be listed twice.

@@ -185,7 +185,7 @@ fn draw_outlines(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, ma
     // If not all keys fit, the last place counts the others. The selected key stands next to the gutter, for its arrow.
     let capacity = columns * rows_max;
     if entries.len() > capacity || columns > 1 {
-        entries.sort_by_key(|outline| !moved.is_selected(outline.entry));
+        entries.sort_by_cached_key(|outline| !moved.is_selected(outline.entry));
     }
     let outlined = if entries.len() > capacity { (capacity - 1).max(1) } else { entries.len() };
     let hidden = entries.len() - outlined;

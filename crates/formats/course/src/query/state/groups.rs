@@ -121,7 +121,7 @@ pub(super) const MEMBERSHIP: Fields<MembershipSnapshot> = &[
 
 fn partitions(list: &[TopicPartition]) -> Reading {
     let mut sorted: Vec<&TopicPartition> = list.iter().collect();
-    sorted.sort_unstable();
+    sorted.sort();
     Reading::joined(sorted.into_iter())
 }
 

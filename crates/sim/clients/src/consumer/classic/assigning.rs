@@ -192,9 +192,13 @@ impl Classic {
         // A librdkafka member watches only its own subscription, even as the leader.
         let is_watched = |_: &&Name| self.library == Library::Java;
         let topics = subscriptions.topics.iter().chain(self.group_topics.iter().filter(is_watched));
-        let watched: LiteMap<_, _> = LiteMap::from_iter(
-            topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()),
-        );
+        let mut watched = LiteMap::new_vec();
+        for topic in topics {
+            let racks = racks(topic);
+            if !racks.is_empty() {
+                watched.insert(Rc::clone(topic), racks);
+            }
+        }
         // Every poll compares two snapshots, which is quick if they are the same allocation.
         if watched == *self.metadata_snapshot { Rc::clone(&self.metadata_snapshot) } else { Rc::new(watched) }
     }

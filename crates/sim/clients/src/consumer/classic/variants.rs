@@ -85,7 +85,7 @@ impl Builder<'_> {
     /// Assigns partitions round-robin in alphabetical order, like Sarama's `roundRobinBalancer`.
     fn assign_in_text_order(&mut self) {
         let mut partitions = self.partitions(&Vec::from_iter(0..self.group.topics.len() as u32));
-        partitions.sort_by_key(|it| format!("{}-{}", self.group.topics[it.topic as usize].name, it.partition));
+        partitions.sort_by_cached_key(|it| format!("{}-{}", self.group.topics[it.topic as usize].name, it.partition));
         let mut turns = self.by_id.iter().cycle();
         for partition in partitions {
             if let Some(member) =

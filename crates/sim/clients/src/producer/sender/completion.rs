@@ -233,7 +233,7 @@ impl Sender {
             return;
         }
         brokers.extend(metadata.into_iter().chain(transaction));
-        brokers.sort_unstable();
+        brokers.sort();
         brokers.dedup();
         for broker in brokers {
             self.lose_connection(broker, Some(" due to timeout"), accumulator, reporter, outbox);

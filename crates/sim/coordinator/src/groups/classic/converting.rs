@@ -50,10 +50,10 @@ impl ClassicGroup {
         let by_protocol = self.protocol.as_ref().and_then(|protocol| member.subscription(protocol));
         let metadata = by_protocol.or_else(|| member.protocols.first().map(|(_, metadata)| metadata));
         let mut topics = metadata.map_or(Vec::new(), |metadata| metadata.topics.clone());
-        topics.sort_unstable();
+        topics.sort();
         topics.dedup();
         let mut assigned = member.assigned.to_vec();
-        assigned.sort_unstable();
+        assigned.sort();
         let names = member.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
         let value = MemberValue {
             instance: member.instance.clone(),

@@ -162,8 +162,10 @@ impl ClassicGroup {
         if !self.is_leader(&request.member) {
             return;
         }
-        let partitions =
-            LiteMap::from_iter(request.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
+        let mut partitions = LiteMap::new_vec();
+        for (id, own) in request.assignments.iter() {
+            partitions.insert(Rc::clone(id), own.as_slice().into());
+        }
         let brought = LeaderAssignment { group: Rc::clone(&self.name), generation: self.generation, partitions };
         let mut written = self.clone();
         written.assign(&brought);

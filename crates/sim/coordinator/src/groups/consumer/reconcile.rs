@@ -66,7 +66,7 @@ fn next_assignment(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
     let mut is_subscribed = by_topic(step.is_subscribed);
     let mut wanted: Vec<&TopicPartition> =
         step.target.iter().filter(|partition| is_subscribed(&partition.topic)).collect();
-    wanted.sort_unstable();
+    wanted.sort();
     let is_wanted = |partition: &TopicPartition| wanted.binary_search(&partition).is_ok();
     let (mut assigned, revoking): (Epochs, Epochs) =
         current.assigned.iter().cloned().partition(|(partition, _)| is_wanted(partition));

@@ -152,7 +152,7 @@ impl ConsumerGroup {
         let by_pattern = resolved.into_iter().flat_map(|resolved| &resolved.topics);
         let numbers = member.value.topics.iter().chain(by_pattern).filter_map(|topic| topics.numbers.get(topic));
         let mut numbers: Vec<u32> = numbers.copied().collect();
-        numbers.sort_unstable();
+        numbers.sort();
         numbers.dedup();
         numbers
     }
@@ -166,6 +166,6 @@ impl ConsumerGroup {
 /// Sorts by topic and partition.
 pub(super) fn sorted(target: &[TopicPartition]) -> Vec<TopicPartition> {
     let mut target = target.to_vec();
-    target.sort_unstable();
+    target.sort();
     target
 }

@@ -225,7 +225,7 @@ impl ShareGroup {
 /// The member's metadata after a heartbeat. Omitted fields keep their values.
 fn updated(before: &MemberValue, request: &ShareGroupHeartbeat) -> MemberValue {
     let mut topics = request.topics.clone().unwrap_or_else(|| before.topics.clone());
-    topics.sort_unstable();
+    topics.sort();
     topics.dedup();
     MemberValue {
         rack: request.rack.clone().or_else(|| before.rack.clone()),

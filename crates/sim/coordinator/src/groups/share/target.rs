@@ -137,7 +137,7 @@ impl ShareGroup {
         let subscribed = |id: &&Name| -> Vec<u32> {
             let mut numbers: Vec<u32> =
                 self.members[*id].value.topics.iter().filter_map(|topic| topics.numbers.get(topic)).copied().collect();
-            numbers.sort_unstable();
+            numbers.sort();
             numbers
         };
         let subscriptions: Vec<Vec<u32>> = order.iter().map(subscribed).collect();

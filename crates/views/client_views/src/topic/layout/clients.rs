@@ -498,7 +498,7 @@ impl<'a, 'b> Band<'a, 'b> {
             used.at(0.0, if starts_at_top { 0.0 } else { 0.5 }).y - column.y
         };
         let mut anchored = Vec::from_iter(fitted.sections.drain(..).map(|section| (anchor(&section), section)));
-        anchored.sort_by_key(|(anchor, _)| (anchor + 0.3) as u32);
+        anchored.sort_by_cached_key(|(anchor, _)| (anchor + 0.3) as u32);
         let wanted = |(anchor, section): &(f32, FittedSection)| {
             let cards = if starts_at_top { 0.0 } else { section.whole.length - section.heading.length };
             Span { start: anchor - cards / 2.0 - section.heading.length, ..section.whole }
