@@ -1800,11 +1800,11 @@ export type Event = {
   sequence: number;
   /** The event's position in the trace, starting at 0. */
   index: number;
-  /** The event in words. This text is stable, and lesson files match it. */
+  /** The event in plain English. The wording may change between releases. */
   sentence: string;
   /** The `index` of the event that caused this one, if any. */
   cause?: number;
-  /** The event in plain English, for display. The API always sets it, and its wording may change. */
+  /** The same text as `sentence`. The API always sets it. */
   description?: string;
 } & EventKind;
 

@@ -24,9 +24,9 @@ export async function declarations({ inputs, outputs, views }) {
 
 /** What the derives cannot know about the values that JavaScript gets. */
 function matchApi({ Event, LogRecord, RecordOrigin }) {
-  const sentence = { type: "string", description: "The event in words. This text is stable, and lesson files match it." };
-  // Optional, because released programs build events without it.
-  const description = { type: "string", description: "The event in plain English, for display. The API always sets it, and its wording may change." };
+  const sentence = { type: "string", description: "The event in plain English. The wording may change between releases." };
+  // Optional, so that a program can build an event with `sentence` alone.
+  const description = { type: "string", description: "The same text as `sentence`. The API always sets it." };
   const common = { type: "object", properties: { ...Event.properties, sentence, description }, required: [...Event.required, "sentence"] };
   for (const key of ["type", "properties", "required", "anyOf"]) delete Event[key];
   Event.allOf = [common, ref("EventKind")];

@@ -277,7 +277,7 @@ impl Simulation {
         self.runtime.digest.value()
     }
 
-    /// Stops updating [`Simulation::trace_hash`], which takes about 5% of a run with transactions.
+    /// Stops updating [`Simulation::trace_hash`], which saves a little time in a run whose hash nobody reads.
     #[doc(hidden)]
     pub fn stop_trace_hash(&mut self) {
         self.runtime.digest.stop();

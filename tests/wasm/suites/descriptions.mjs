@@ -1,4 +1,4 @@
-// The `description` and the stable `sentence` of events. The wording of every kind is tested natively, in the engine.
+// The `description` and the `sentence` of events. The wording of every kind is tested natively, in the engine.
 import assert from "node:assert/strict";
 import { pathToFileURL } from "node:url";
 
@@ -14,27 +14,19 @@ export async function run(t) {
     cluster: { brokers: 2 },
     script: [
       { at: "1 s", command: { do: "pause_broker", broker: 2 } },
-      { at: "2 s", command: { do: "stop_poll", consumer: "ghost" } },
     ],
   });
   simulation.advance(2000);
 
-  await t.test("an event has a description beside its released sentence", () => {
+  await t.test("an event's description is its sentence", () => {
     const [paused] = simulation.events({ kinds: ["broker_paused"] });
-    assert.deepEqual([paused.description, paused.sentence], ["Broker 2 is paused.", "Broker 2 stands still."]);
-  });
-
-  await t.test("only the sentence of a skipped command has the released wording", () => {
-    const skipped = simulation.events({ kinds: ["command_finished"] }).at(-1);
-    assert.ok(skipped?.kind === "command_finished");
-    assert.match(skipped.outcome.error?.message ?? "", /^There is no consumer named "ghost"/);
-    assert.match(skipped.description ?? "", /^The command was skipped. There is no consumer named "ghost"/);
-    assert.match(skipped.sentence, /There is no reader "ghost"/);
+    assert.deepEqual([paused.description, paused.sentence], ["Broker 2 is paused.", "Broker 2 is paused."]);
   });
 
   await t.test("every method that returns events describes them", () => {
     for (const event of [...simulation.events(), simulation.stepBack(), simulation.step()]) {
       assert.ok(event?.description, JSON.stringify(event));
+      assert.equal(event.sentence, event.description);
     }
   });
   simulation.free();

@@ -3,7 +3,7 @@
 use engine::Event;
 use serde::Serialize;
 
-/// An event with its sentence.
+/// An event with its sentence, which the API has under two names.
 #[derive(Serialize)]
 pub struct DescribedEvent<'a> {
     #[serde(flatten)]
@@ -15,6 +15,7 @@ pub struct DescribedEvent<'a> {
 impl<'a> DescribedEvent<'a> {
     /// The event as the API returns it.
     pub fn new(event: &'a Event) -> DescribedEvent<'a> {
-        DescribedEvent { event, sentence: event.to_string(), description: event.description() }
+        let sentence = event.description();
+        DescribedEvent { event, description: sentence.clone(), sentence }
     }
 }

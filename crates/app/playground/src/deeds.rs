@@ -7,10 +7,8 @@ mod means;
 mod starts;
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 use engine::Command;
-use engine::event::EventKind;
 use engine::scenario::Workload;
 use figure::script::Pace;
 use moves::actions::{Starts, State};
@@ -109,13 +107,8 @@ fn deed(state: State<'_>, command: &Command, action: &[Command]) -> Deed {
         Command::SlowLink { from, to, delay } => {
             Deed::new(format!("delayed the traffic from {} to", node(from)), node(to), format!("by {delay}"))
         }
-        _ => as_in_the_event_log(command),
+        _ => Deed::plain(command.in_past_tense()),
     }
-}
-
-fn as_in_the_event_log(command: &Command) -> Deed {
-    let sentence = EventKind::CommandApplied { number: 0, command: Rc::new(command.clone()) }.description();
-    Deed::plain(sentence.trim_start_matches("You ").trim_end_matches('.').to_owned())
 }
 
 fn record(key: Option<&str>, value: Option<&str>, value_bytes: Option<u32>) -> String {

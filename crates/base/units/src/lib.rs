@@ -1,6 +1,6 @@
 //! Sizes, durations, numbers, plurals and lists, as people read and write them.
 //!
-//! Text that imitates Kafka's own output does not use this crate, and neither does the simulator's `Display` text.
+//! Text that imitates Kafka's own output does not use this crate.
 
 mod number;
 mod parse;

@@ -1,7 +1,5 @@
 //! The conditions that complete a step, and their translation into queries.
 
-mod reworded;
-
 use std::collections::BTreeSet;
 
 use audit::Audit;
@@ -79,8 +77,7 @@ pub enum Condition {
     Seen {
         /// The event kind, such as `sticky_partition_switched`.
         kind: String,
-        /// Text that the event's `sentence` must contain. This is the sentence in the JavaScript API; the event log may
-        /// word it differently.
+        /// Text that the event's `sentence` must contain. A later release may reword the sentence.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         contains: String,
         /// The minimum number of events. The default is 1.
@@ -200,10 +197,10 @@ impl Condition {
                 events::count(run, Filter { kind, contains }, None) as u64 >= *at_least
             }
             Condition::Failed { contains } => {
-                events::errors(run).any(|error| reworded::error_contains(error, contains))
+                events::errors(run).any(|error| error.error.contains(contains) || error.to_string().contains(contains))
             }
-            Condition::Refused { contains } => reworded::contains(seen.refused, contains),
-            Condition::Printed { contains } => reworded::contains(seen.printed, contains),
+            Condition::Refused { contains } => seen.refused.contains(contains),
+            Condition::Printed { contains } => seen.printed.contains(contains),
             Condition::Set { setting, value } => seen.settings.get(setting).as_ref() == Some(value),
             Condition::Open { panel } => seen.panels.contains(panel),
             Condition::Answered { prediction } => seen.progress.answered(seen.lesson, prediction).is_some(),

@@ -4,9 +4,9 @@
 
 mod protocol;
 pub mod rejected_records;
-pub mod reworded;
 
 use std::fmt;
+use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -118,5 +118,13 @@ impl fmt::Display for KafkaError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let name = if self.exception.is_empty() { &self.error } else { &self.exception };
         write!(out, "{name}: {}", self.message)
+    }
+}
+
+/// Leaves out the message, so that rewording it does not change a trace hash.
+impl Hash for KafkaError {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.error.hash(state);
+        self.exception.hash(state);
     }
 }

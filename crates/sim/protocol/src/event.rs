@@ -1,12 +1,11 @@
 //! The events of a simulation, each with its moment and its cause.
 //!
-//! Their `Display` text is in `event/sentence.rs`.
+//! Their sentences are in `event/description.rs`.
 
 mod description;
 mod kind_name;
 mod message;
 mod reason;
-mod sentence;
 mod warning;
 
 use std::rc::Rc;

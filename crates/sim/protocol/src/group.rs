@@ -8,7 +8,7 @@ use crate::error::KafkaError;
 use crate::ids::{Name, TopicPartition};
 
 /// The protocol of a group (`GroupType` of Kafka).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum GroupType {
     /// JoinGroup and SyncGroup. The group leader computes the assignment.
@@ -32,7 +32,7 @@ impl GroupType {
 }
 
 /// A group's state (`GroupState` of Kafka's Admin client).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum GroupState {
     /// No members.
@@ -68,7 +68,7 @@ impl GroupState {
 }
 
 /// The coordinator's state for a member that uses the consumer protocol (the broker's `MemberState`).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum MemberState {
@@ -93,7 +93,7 @@ impl MemberState {
 
 /// A member's client-side state: the Java client's `MemberState` for the consumer protocol, or
 /// `AbstractCoordinator.MemberState` for the classic protocol.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum ClientMemberState {
@@ -145,7 +145,7 @@ impl ClientMemberState {
 }
 
 /// A callback of `ConsumerRebalanceListener`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "RebalanceCallback"))]
 #[serde(rename_all = "snake_case")]
 pub enum Callback {
@@ -179,7 +179,7 @@ impl Callback {
 }
 
 /// What triggered the offset commit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum CommitKind {
@@ -218,7 +218,7 @@ pub fn poll_failed_in(is_librdkafka: bool) -> &'static str {
 }
 
 /// Why a member was removed from its group.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RemovalReason {
@@ -239,7 +239,7 @@ pub enum RemovalReason {
 }
 
 /// A group event, emitted by a coordinator or a member.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum GroupEvent {

@@ -1,6 +1,7 @@
 //! Identifiers of moments, nodes and partitions.
 
 use std::cmp::Ordering;
+use std::fmt;
 use std::rc::Rc;
 
 use serde::Serialize;
@@ -38,7 +39,7 @@ pub enum Target {
 }
 
 /// A node of the simulation: the controller, a broker or a client.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Node"))]
 #[serde(tag = "node", rename_all = "snake_case")]
 pub enum NodeId {
@@ -69,13 +70,30 @@ impl NodeId {
     }
 }
 
+impl fmt::Display for NodeId {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            NodeId::Controller => write!(out, "the controller"),
+            NodeId::Broker { id } => write!(out, "broker {id}"),
+            NodeId::Producer { name } | NodeId::Consumer { name } => write!(out, "{name}"),
+            NodeId::Admin => write!(out, "the Admin client"),
+        }
+    }
+}
+
 /// A partition of a topic.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TopicPartition {
     pub topic: Name,
     /// The partition number.
     pub partition: u32,
+}
+
+impl fmt::Display for TopicPartition {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}-{}", self.topic, self.partition)
+    }
 }
 
 /// Orders by topic, then partition. A lookup key nearly always shares its `Rc` with the map's key, so comparing

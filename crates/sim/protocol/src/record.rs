@@ -2,6 +2,7 @@
 
 pub mod internal;
 
+use std::fmt;
 use std::rc::Rc;
 
 use partitioner::Explanation;
@@ -42,6 +43,17 @@ pub struct Record {
     /// The decoded content of a record in an internal topic.
     #[serde(skip)]
     pub internal: Option<Rc<InternalRecord>>,
+}
+
+impl fmt::Display for Record {
+    /// The key, or "a record without a key".
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.key_text {
+            Some(key) if key.is_empty() => write!(out, "an empty key"),
+            Some(key) => write!(out, "{key}"),
+            None => write!(out, "a record without a key"),
+        }
+    }
 }
 
 /// Identifies a record within a run.
@@ -88,8 +100,8 @@ fn hex_option<S: serde::Serializer>(bytes: &Option<Rc<[u8]>>, serializer: S) -> 
 
 struct Hex<'a>(&'a [u8]);
 
-impl std::fmt::Display for Hex<'_> {
-    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Display for Hex<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.iter().try_for_each(|byte| write!(out, "{byte:02x}"))
     }
 }

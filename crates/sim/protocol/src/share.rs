@@ -3,6 +3,7 @@
 //! The logic is in `broker`, `coordinator::shares` and `clients::share_consumer`. Membership and assignment changes are
 //! emitted as [`crate::group::GroupEvent`].
 
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
@@ -13,7 +14,7 @@ use crate::record::Record;
 use crate::time::Time;
 
 /// How a share consumer acknowledges a record (`AcknowledgeType` in the Java client).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum AcknowledgeType {
@@ -41,7 +42,7 @@ impl AcknowledgeType {
 }
 
 /// Why a record was archived.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ArchiveReason {
@@ -69,8 +70,15 @@ pub struct DeliveredRecord {
     pub record: Option<Rc<Record>>,
 }
 
+/// Covers only the numbers, because a poll may return hundreds of records and the trace hash includes each one.
+impl Hash for DeliveredRecord {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.partition.partition, self.offset, self.delivery_count).hash(state);
+    }
+}
+
 /// The result of the acknowledgements for one partition.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct AcknowledgementResult {
     #[serde(flatten)]
@@ -83,7 +91,7 @@ pub struct AcknowledgementResult {
 }
 
 /// An inclusive range of offsets in one share partition.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RecordRange {
     /// The leader's broker id.
@@ -96,7 +104,7 @@ pub struct RecordRange {
 }
 
 /// A share group event, emitted by a partition leader, a coordinator or a member.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum ShareEvent {

@@ -34,7 +34,7 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
         let effect = effects.find(|it| it.moment == event.moment && matches!(it.kind, EventKind::LinkChanged { .. }));
         // Events describe themselves only in English, so a translation uses the receipt that all other views show.
         let receipt = if Language::current().is_english() {
-            without_you(effect.unwrap_or(event).description()) + &times
+            without_you(effect.unwrap_or(event)) + &times
         } else {
             let Some((_, receipt)) = input.run().receipt(input.subject) else { return outcome };
             receipt
@@ -64,6 +64,11 @@ fn is_setup(event: &Event) -> bool {
 }
 
 /// A run does not tell a lesson's commands from the user's, so a receipt credits neither.
-fn without_you(sentence: String) -> String {
-    sentence.strip_prefix("You ").map(names::capitalized).unwrap_or(sentence)
+fn without_you(event: &Event) -> String {
+    match &event.kind {
+        EventKind::CommandApplied { command, number } if *number < SCRIPT_FROM => {
+            names::capitalized(&command.in_past_tense()) + "."
+        }
+        _ => event.description(),
+    }
 }

@@ -1,7 +1,7 @@
 //! Looks up the fields of messages and the causes of events by replaying a run.
 
 use std::cell::{RefCell, RefMut};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
@@ -82,9 +82,27 @@ pub fn causes(timeline: &mut Timeline<RunStats>, event: &Event) -> Vec<Event> {
         let index = effect.cause.filter(|index| event.index - index <= SEARCHED_MAX)?;
         timeline.recent_from(index, 1, &|other| other.index == index).pop()
     };
-    let mut told = BTreeSet::from([event.to_string()]);
-    let chain = std::iter::successors(Some(event.clone()), cause_of).skip(1).take(CAUSES_MAX);
-    chain
-        .filter(|cause| !matches!(cause.kind, EventKind::MessageArrived { .. }) && told.insert(cause.to_string()))
-        .collect()
+    let mut listed: Vec<Event> = Vec::new();
+    for cause in std::iter::successors(Some(event.clone()), cause_of).skip(1).take(CAUSES_MAX) {
+        let is_listed = listed.iter().chain([event]).any(|later| is_repeat(&cause.kind, &later.kind));
+        if !is_listed && !matches!(cause.kind, EventKind::MessageArrived { .. }) {
+            listed.push(cause);
+        }
+    }
+    listed
+}
+
+/// Whether two events are the same step in different rounds of a loop.
+fn is_repeat(earlier: &EventKind, later: &EventKind) -> bool {
+    let (EventKind::MessageSent { message: earlier }, EventKind::MessageSent { message: later }) = (earlier, later)
+    else {
+        return earlier == later;
+    };
+    let records = |message: &MessageView| message.batches.iter().map(|batch| batch.records.len()).sum::<usize>();
+    earlier.api == later.api
+        && earlier.is_response == later.is_response
+        && earlier.from == later.from
+        && earlier.to == later.to
+        && earlier.error == later.error
+        && records(earlier) == records(later)
 }

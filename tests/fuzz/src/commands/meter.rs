@@ -58,7 +58,7 @@ impl Observer for Meter {
         self.work_this_second += work;
         self.records_this_second += records;
         for event in events.iter().filter(|event| event.index.is_multiple_of(PRINTED_EVERY)) {
-            assert!(!event.to_string().is_empty(), "an event has no text");
+            assert!(!event.description().is_empty(), "an event has no text");
         }
         for event in events {
             if DowntimeTracker::concerns(&event.kind) {

@@ -8,7 +8,7 @@ use crate::sources;
 
 /// The libraries that each package of the product may use outside its tests. Each one adds to a download.
 const THIRD_PARTY: &[(&str, &[&str])] = &[
-    ("protocol", &["itoa", "regex-lite", "schemars", "serde", "thiserror"]),
+    ("protocol", &["regex-lite", "schemars", "serde", "thiserror"]),
     ("config", &["serde"]),
     ("coordinator", &["itoa"]),
     ("engine", &["schemars", "serde"]),

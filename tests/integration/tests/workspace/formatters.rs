@@ -2,13 +2,12 @@
 
 use crate::sources;
 
-const EXEMPT: [&str; 6] = [
+const EXEMPT: [&str; 5] = [
     "crates/base/units/",
     // It links none of our crates.
     "crates/build/xtask/",
-    // Released `Display` text.
+    // The notation of sizes in scenario files.
     "crates/sim/protocol/src/size.rs",
-    "crates/sim/protocol/src/event/sentence.rs",
     // The output of Kafka's own tool.
     "crates/tools/kafka_tools/src/reassign/",
     "tests/",

@@ -218,11 +218,11 @@ fn configs_that_a_client_does_not_know_are_ignored_with_a_warning() {
     send(&mut run, "a");
     assert_eq!(read(&mut run), "a");
     let warnings = [
-        r#"P warns: "lingre.ms" is not a config of the Java producer and is ignored. Did you mean linger.ms?"#,
-        r#"P warns: "queue.buffering.max.ms" is not a config of the Java producer and is ignored."#,
-        r#"c warns: "acks" is not a config of the Java consumer and is ignored."#,
-        "c warns: session.timeout.ms has no effect without a group.id.",
-        r#"s warns: "share.acquire.mod" is not a config of the Java consumer and is ignored. Did you mean share.acquire.mode?"#,
+        r#"P logged a warning: "lingre.ms" is not a config of the Java producer and is ignored. Did you mean linger.ms?"#,
+        r#"P logged a warning: "queue.buffering.max.ms" is not a config of the Java producer and is ignored."#,
+        r#"c logged a warning: "acks" is not a config of the Java consumer and is ignored."#,
+        "c logged a warning: session.timeout.ms has no effect without a group.id.",
+        r#"s logged a warning: "share.acquire.mod" is not a config of the Java consumer and is ignored. Did you mean share.acquire.mode?"#,
     ];
     assert_eq!(run.sentences("warned"), warnings);
 }

@@ -1,15 +1,12 @@
-//! Every kind of event and every command has a description in standard terms.
+//! Every kind of event and every command has a well-formed sentence.
 
 use std::collections::BTreeSet;
 
 use engine::{Duration, Event, EventKind, Simulation};
 use serde_json::{Value, from_value, json};
 
-/// `EventKind` is released, so this number cannot change.
+/// The number of kinds. A new kind needs a run that emits it, such as a case in `rare_events.json`.
 const KINDS: usize = 97;
-/// Phrases of the stable sentences that no description may use.
-const OLD_WORDING: &str = "stands still|reader|goes on|go on|in order|died|anew|any more|setting|As planned|says |\
-                           is out of|is not in|forgot|room in|may be given|often enough|counts.| took |works on";
 
 fn read(path: &str) -> Value {
     serde_json::from_str(&std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()).unwrap()
@@ -31,7 +28,7 @@ fn start(scenario: &Value) -> Simulation {
 }
 
 #[test]
-fn no_description_falls_back_to_the_old_wording() {
+fn every_kind_of_event_and_every_command_has_a_sentence() {
     let released = read("../../tests/released/2b72a79/commands.json");
     let (mut warm, mut trace) = (start(&released["scenario"]), Vec::new());
     play(&mut warm, &json!([released["warm_ms"]]), &mut trace);
@@ -45,10 +42,13 @@ fn no_description_falls_back_to_the_old_wording() {
     let kinds: BTreeSet<&str> = trace.iter().map(|event| event.kind.name()).collect();
     assert_eq!(kinds.len(), KINDS, "{kinds:?}");
     for event in &trace {
-        // Kafka's own messages are quoted as they are.
         let description = event.description();
-        let own = description.split("Exception: ").next().unwrap();
-        assert_eq!(OLD_WORDING.split('|').find(|old| own.contains(old)), None, "{description}");
+        // A sentence that ends with a quoted error or warning has that text's punctuation.
+        assert!(description.ends_with('.') || description.contains(": "), "{description}");
+        assert!(
+            ["a A", "a E", "a I", "a O"].iter().all(|it| !description.contains(&format!(" {it}"))),
+            "{description}"
+        );
         if let EventKind::CommandApplied { command, .. } = event.kind.clone() {
             let scripted = EventKind::CommandApplied { command, number: engine::command::SCRIPT_FROM }.description();
             assert!(scripted.starts_with("The script "), "{scripted}");
@@ -57,13 +57,11 @@ fn no_description_falls_back_to_the_old_wording() {
 }
 
 #[test]
-fn only_the_sentence_of_a_skipped_command_has_the_released_wording() {
+fn a_skipped_command_quotes_its_error() {
     let command = json!({ "do": "stop_poll", "consumer": "ghost" });
     let (simulation, trace) = crate::progress::run(json!({}), &[(1, command)], 1);
     let message = "There is no consumer named \"ghost\". None has been created yet. (consumer)";
     assert_eq!(simulation.outcome(engine::command::SCRIPT_FROM).unwrap().error.as_ref().unwrap().message, message);
     let event = trace.last().unwrap();
     assert_eq!(event.description(), format!("The command was skipped. {message}"));
-    let released = "Refused: NOT_APPLICABLE: There is no reader \"ghost\". There is none yet. (consumer)";
-    assert_eq!(event.to_string(), released);
 }

@@ -27,7 +27,7 @@ fn latencies(jitter: &str, loss: &str) -> (u64, u64) {
     let (mut last, mut range) = (BTreeMap::new(), (u64::MAX, 0));
     for event in &trace {
         if let EventKind::MessageArrived { message } = &event.kind {
-            assert!(last.insert((&message.from, &message.to), message.id) < Some(message.id), "{event}");
+            assert!(last.insert((&message.from, &message.to), message.id) < Some(message.id), "{event:?}");
             let latency = event.moment.time.since(message.sent.time).0;
             range = (range.0.min(latency), range.1.max(latency));
         }

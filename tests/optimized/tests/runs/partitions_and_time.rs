@@ -95,7 +95,7 @@ fn keys_move_only_after_the_metadata_refresh() {
     let moved =
         timeline.recent(1, &|event| matches!(event.kind, EventKind::RecordPartitioned { moved_from: Some(2), .. }));
     assert_eq!(moved.len(), 1);
-    let sentence = moved[0].to_string();
+    let sentence = moved[0].description();
     assert!(sentence.starts_with("user-3 now goes to events-5 (was events-2)."), "{sentence}");
 }
 
@@ -370,7 +370,11 @@ fn unknown_topics_are_created_when_the_broker_may() {
     let mut timeline = Timeline::new(scenario, ()).unwrap();
     timeline.advance_to(Time::from_millis(61_000));
     let failed = timeline.recent(1, &|event| matches!(event.kind, EventKind::SendFailed { .. }));
-    assert!(failed[0].to_string().contains("Topic events not present in metadata after 60000 ms."), "{}", failed[0]);
+    assert!(
+        failed[0].description().contains("Topic events not present in metadata after 60000 ms."),
+        "{:?}",
+        failed[0]
+    );
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn a_transaction_that_fails_while_its_commit_has_timed_out_is_aborted() {
     });
     let stall = |at, is_stalled| (at, json!({ "do": "set_batch_time", "is_stalled": is_stalled }));
     let (_, trace) = run(scenario, &[stall(0, true), stall(150_000, false)], 250_000);
-    assert!(trace.iter().any(|event| event.kind.to_string().contains("p is ABORTING_TRANSACTION")));
+    assert!(trace.iter().any(|event| event.description() == "p entered the state ABORTING_TRANSACTION."));
 }
 
 #[test]

@@ -39,8 +39,8 @@ fn check(choice: &str, expected: &[&str]) {
     let mut trace = Vec::new();
     simulation.run_until(Time::from_millis(5_000), &mut trace);
     let happened = trace.iter().filter_map(|event| match &event.kind {
-        EventKind::CommandApplied { .. } => Some(format!("{} {}", event.moment.time, event.kind)),
-        EventKind::CommandFinished { outcome } if outcome.error.is_some() => Some(event.kind.to_string()),
+        EventKind::CommandApplied { .. } => Some(format!("{} {}", event.moment.time, event.description())),
+        EventKind::CommandFinished { outcome } if outcome.error.is_some() => Some(event.description()),
         _ => None,
     });
     assert_eq!(happened.collect::<Vec<_>>(), expected, "{choice}");
@@ -48,8 +48,8 @@ fn check(choice: &str, expected: &[&str]) {
 
 #[test]
 fn a_script_runs_by_itself_and_a_closed_program_runs_no_further() {
-    check("early", &["1.000 s As planned: sent early with p.", "3.000 s As planned: closed p."]);
-    check("late", &["2.000 s As planned: sent late with p.", "3.000 s As planned: closed p."]);
+    check("early", &["1.000 s The script sent early with p.", "3.000 s The script closed p."]);
+    check("late", &["2.000 s The script sent late with p.", "3.000 s The script closed p."]);
     check("never", &[]);
 }
 

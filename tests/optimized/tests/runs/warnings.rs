@@ -54,8 +54,8 @@ fn an_ignored_feature_or_broker_config_is_reported_once_without_its_value() {
     assert_eq!(warnings.len(), subjects.len(), "{warnings:?}");
     for (event, subject) in warnings.iter().zip(subjects) {
         assert!(
-            event.to_string().ends_with(&format!("The {subject} is not simulated, so it has no effect.")),
-            "{event}"
+            event.description().ends_with(&format!("The {subject} is not simulated, so it has no effect.")),
+            "{event:?}"
         );
         assert_eq!(run.0.warning_reason(event), Some(Config));
     }

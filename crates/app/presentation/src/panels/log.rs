@@ -45,7 +45,7 @@ mod tests {
         let partition = engine::event::TopicPartition { topic: "tasks".into(), partition: 0 };
         let range = RecordRange { broker: 1, group: "workers".into(), partition, first_offset: 3, last_offset: 3 };
         let expired = ShareEvent::LocksExpired { range, member: "Xyz".into() };
-        check(EventKind::Share(expired), "The lock that worker held on tasks-0@3 expired.");
+        check(EventKind::Share(expired), "The lock that worker held on tasks-0@3 in workers expired.");
         let assigned = GroupEvent::MemberIdAssigned { consumer: "worker".into(), member: "Xyz".into() };
         check(EventKind::Group(assigned), "worker has the member id Xyz.");
     }

@@ -4,7 +4,7 @@ use engine::{Duration, Event, EventKind, KafkaError, Outcome, Time};
 
 use super::QueryInput;
 
-/// Selects events by their kind and by part of their released `sentence`, which never changes.
+/// Selects events by their kind and by part of their sentence.
 #[derive(Clone, Copy, Debug)]
 pub struct Filter<'a> {
     pub kind: &'a str,
@@ -17,7 +17,15 @@ impl<'a> Filter<'a> {
     }
 
     fn matches(self, event: &Event) -> bool {
-        event.kind.name() == self.kind && (self.contains.is_empty() || event.kind.to_string().contains(self.contains))
+        event.kind.name() == self.kind && (self.contains.is_empty() || event.description().contains(self.contains))
+    }
+
+    /// The sentence of the last event of this kind, if no such event contains the text.
+    pub fn near_miss(self, events: &[Event]) -> Option<String> {
+        if self.first_in(events).is_some() {
+            return None;
+        }
+        events.iter().rfind(|event| Filter::kind(self.kind).matches(event)).map(Event::description)
     }
 
     pub(super) fn first_in(self, events: &[Event]) -> Option<Time> {
@@ -41,9 +49,9 @@ pub fn count(run: QueryInput<'_>, filter: Filter<'_>, end: Option<Filter<'_>>) -
     counted.filter(|event| filter.matches(event)).count()
 }
 
-/// The released `sentence` of each event.
+/// The sentence of each event.
 pub fn sentences(run: QueryInput<'_>) -> impl DoubleEndedIterator<Item = String> {
-    run.events.iter().map(Event::to_string)
+    run.events.iter().map(Event::description)
 }
 
 /// The outcome of the command that finished last.

@@ -160,7 +160,7 @@ impl Harness {
             .trace
             .drain(..)
             .filter(|event| !matches!(event.kind, EventKind::MessageSent { .. }))
-            .map(|event| format!("{} {}", event.moment.time.millis() / 1_000, event.kind))
+            .map(|event| format!("{} {}", event.moment.time.millis() / 1_000, event.description()))
             .collect();
         events.join(" | ")
     }
@@ -282,18 +282,18 @@ fn fencing_is_emitted_before_its_partition_changes() {
             ("wait 10", ""),
             (
                 "told",
-                "0 Topic b created: 1 partition, replication factor 2. | 0 Broker 1 leads b-0, leader epoch 0. | \
-                      0 Topic a created: 1 partition, replication factor 2. | 0 Broker 2 leads a-0, leader epoch 0.",
+                "0 Topic b was created with 1 partition and replication factor 2. | 0 Broker 1 leads b-0, leader epoch 0. | \
+                      0 Topic a was created with 1 partition and replication factor 2. | 0 Broker 2 leads a-0, leader epoch 0.",
             ),
             ("lose 1", ""),
             ("wait 20", ""),
             (
                 "told",
-                "19 Broker 1 fenced. | 19 ISR of a-0 shrinks from 2,1 to 2. | 19 ISR of b-0 shrinks from 1,2 to 2. \
+                "19 The controller fenced broker 1. | 19 The ISR of a-0 shrank from 2,1 to 2. | 19 The ISR of b-0 shrank from 1,2 to 2. \
                       | 19 Broker 2 leads b-0, leader epoch 1.",
             ),
             ("hear 1", ""),
-            ("told", "30 Broker 1 unfenced."),
+            ("told", "30 The controller unfenced broker 1."),
         ],
     );
 }
@@ -335,14 +335,14 @@ fn controlled_shutdown_moves_leadership_before_the_broker_stops() {
             ("create alone 1", ""),
             (
                 "told",
-                "0 Topic t created: 1 partition, replication factor 2. | 0 Broker 1 leads t-0, leader epoch 0. | \
-                      0 Topic alone created: 1 partition, replication factor 1. | 0 Broker 1 leads alone-0, leader epoch 0.",
+                "0 Topic t was created with 1 partition and replication factor 2. | 0 Broker 1 leads t-0, leader epoch 0. | \
+                      0 Topic alone was created with 1 partition and replication factor 1. | 0 Broker 1 leads alone-0, leader epoch 0.",
             ),
             ("stop 1", "may stop"),
             (
                 "told",
-                "0 alone-0 has no leader. | 0 ISR of t-0 shrinks from 1,2 to 2. | 0 Broker 2 leads t-0, leader epoch 1. \
-                      | 0 Broker 1 fenced.",
+                "0 alone-0 has no leader. | 0 The ISR of t-0 shrank from 1,2 to 2. | 0 Broker 2 leads t-0, leader epoch 1. \
+                      | 0 The controller fenced broker 1.",
             ),
             ("show alone-0", "leader none replicas 1 isr 1"),
             ("start 1", "epoch 3"),
@@ -370,12 +370,12 @@ fn a_restarted_broker_waits_for_its_previous_session_to_expire() {
             ("show alone-0", "leader 1 replicas 1 isr 1"),
             (
                 "told",
-                "0 Topic t created: 1 partition, replication factor 2. | 0 Broker 1 leads t-0, leader epoch 0. | \
-                      0 Topic alone created: 1 partition, replication factor 1. | 0 Broker 1 leads alone-0, leader epoch 0. | \
-                      9 Broker 1 fenced. | 9 ISR of alone-0 shrinks from 1 to none; ELR 1; last known leader 1. | \
-                      9 alone-0 has no leader. | 9 ISR of t-0 shrinks from 1,2 to 2; ELR 1. | 9 Broker 2 leads t-0, leader epoch 1. | \
-                      9 Broker 1 registered. | 9 ISR of alone-0 stays none; last known leader 1. | 9 ISR of t-0 stays 2. | \
-                      9 Broker 1 unfenced. | 9 ISR of alone-0 grows from none to 1. | 9 Broker 1 leads alone-0, leader epoch 2.",
+                "0 Topic t was created with 1 partition and replication factor 2. | 0 Broker 1 leads t-0, leader epoch 0. | \
+                      0 Topic alone was created with 1 partition and replication factor 1. | 0 Broker 1 leads alone-0, leader epoch 0. | \
+                      9 The controller fenced broker 1. | 9 The ISR of alone-0 shrank from 1 to none. Eligible leader replicas: 1. Last known leader: 1. | \
+                      9 alone-0 has no leader. | 9 The ISR of t-0 shrank from 1,2 to 2. Eligible leader replicas: 1. | 9 Broker 2 leads t-0, leader epoch 1. | \
+                      9 Broker 1 registered. | 9 The ISR of alone-0 is still none. Last known leader: 1. | 9 The ISR of t-0 is still 2. | \
+                      9 The controller unfenced broker 1. | 9 The ISR of alone-0 expanded from none to 1. | 9 Broker 1 leads alone-0, leader epoch 2.",
             ),
         ],
     );
@@ -494,16 +494,16 @@ fn a_reassignment_ends_when_the_new_replicas_are_in_sync() {
             ("move p-0 2,3,4", ""),
             (
                 "told",
-                "0 Topic p created: 1 partition, replication factor 3. | 0 Broker 1 leads p-0, leader epoch 0. | \
-                      0 p-0: adding 4, removing 1. | 0 Broker 1 leads p-0, leader epoch 1. | \
-                      0 p-0: reassignment cancelled, replicas 2,3,1. | 0 p-0: adding 4, removing 1.",
+                "0 Topic p was created with 1 partition and replication factor 3. | 0 Broker 1 leads p-0, leader epoch 0. | \
+                      0 Reassignment of p-0 started: adding 4, removing 1. | 0 Broker 1 leads p-0, leader epoch 1. | \
+                      0 Reassignment of p-0 was cancelled. Replicas: 2,3,1. | 0 Reassignment of p-0 started: adding 4, removing 1.",
             ),
             ("isr p-0 1,2,3,4", "NEW_LEADER_ELECTED"),
             ("show p-0", "leader 2 replicas 2,3,4 isr 2,3,4"),
             (
                 "told",
-                "0 ISR of p-0 changes from 1,2,3 to 2,3,4. | 0 Broker 2 leads p-0, leader epoch 2. | \
-                      0 p-0: reassignment completed, replicas 2,3,4.",
+                "0 The ISR of p-0 changed from 1,2,3 to 2,3,4. | 0 Broker 2 leads p-0, leader epoch 2. | \
+                      0 Reassignment of p-0 completed. Replicas: 2,3,4.",
             ),
             ("move p-0 4,3,2", ""),
             ("show p-0", "leader 2 replicas 4,3,2 isr 2,3,4"),
@@ -569,10 +569,10 @@ fn configs_are_altered_atomically() {
             ),
             (
                 "told",
-                "0 Topic cfg created: 1 partition, replication factor 3. | 0 Broker 1 leads cfg-0, leader epoch 0. | \
-                      0 retention.ms of topic cfg is 86400000. | 0 min.insync.replicas of topic cfg is 2. | 0 retention.ms of topic cfg is back at its default. | \
-                      0 log.cleaner.threads of broker 1 is 2. | \
-                      0 the controller warns: The broker config log.cleaner.threads is not simulated, so it has no effect.",
+                "0 Topic cfg was created with 1 partition and replication factor 3. | 0 Broker 1 leads cfg-0, leader epoch 0. | \
+                      0 retention.ms is now 86400000 for topic cfg. | 0 min.insync.replicas is now 2 for topic cfg. | 0 retention.ms was reset to its default for topic cfg. | \
+                      0 log.cleaner.threads is now 2 for broker 1. | \
+                      0 The controller logged a warning: The broker config log.cleaner.threads is not simulated, so it has no effect.",
             ),
         ],
     );

@@ -1,7 +1,4 @@
-//! What an event means, in a sentence for people: the event log, cause lists and screen readers.
-//!
-//! An event's `Display` text is frozen, because lesson files, the trace digest and the JavaScript API depend on it.
-//! These sentences are free to change. Where the frozen text already reads well, they use it.
+//! The sentence of each event, for the event log, cause lists, screen readers and the JavaScript API.
 
 mod cluster;
 mod command;
@@ -13,7 +10,7 @@ use units::count;
 
 use super::{BatchView, Event, EventKind, MessageView, RefreshReason};
 use crate::command::{Outcome, Status};
-use crate::ids::{NodeId, TopicPartition};
+use crate::ids::{Name, NodeId, TopicPartition};
 use crate::record::{Decision, Record};
 
 /// Longest value that a sentence quotes, in bytes.
@@ -22,7 +19,7 @@ const QUOTED_BYTES_MAX: usize = 40;
 impl Event {
     /// The event in plain English, such as "Broker 2 shut down cleanly."
     ///
-    /// The wording may change between releases. Match on the event's fields or its `Display` text instead.
+    /// The wording may change between releases, so code must match on the event's fields instead.
     pub fn description(&self) -> String {
         self.kind.description()
     }
@@ -31,31 +28,23 @@ impl Event {
 impl EventKind {
     /// The event in plain English; see [`Event::description`].
     pub fn description(&self) -> String {
-        let sentence = match self {
-            EventKind::CommandApplied { command, number } => Some(command::sentence(command, *number)),
-            EventKind::CommandFinished { outcome } => Some(finished(outcome)),
+        match self {
+            EventKind::CommandApplied { command, number } => command::sentence(command, *number),
+            EventKind::CommandFinished { outcome } => finished(outcome),
             EventKind::Transaction(event) => transaction::sentence(event),
             EventKind::Group(event) => group::sentence(event),
             EventKind::Share(event) => share::sentence(event),
-            other => client(other).or_else(|| network(other)).or_else(|| cluster::sentence(other)),
-        };
-        sentence.unwrap_or_else(|| self.to_string())
+            other => client(other),
+        }
     }
 }
 
-fn client(kind: &EventKind) -> Option<String> {
-    Some(match kind {
-        EventKind::MetadataRefreshed { client, reason, topics } => {
-            let did = match reason {
-                RefreshReason::FirstUse => "fetched metadata",
-                RefreshReason::Age => "refreshed its metadata",
-                RefreshReason::Error => "refreshed its metadata after an error",
-            };
-            let known: Vec<String> =
-                topics.iter().map(|(topic, it)| format!("{topic} has {}", count(*it, "partition"))).collect();
-            let found = if known.is_empty() { "no topic was found".to_owned() } else { known.join(", ") };
-            format!("{} {did}: {found}.", subject(client))
-        }
+/// Describes what producers and consumers do, and passes other events on.
+fn client(kind: &EventKind) -> String {
+    match kind {
+        EventKind::ProducerStarted { producer, client } => format!("{producer} started ({client})."),
+        EventKind::ProducerClosed { producer } => format!("{producer} closed."),
+        EventKind::MetadataRefreshed { client, reason, topics } => metadata(client, *reason, topics),
         EventKind::RecordPartitioned { record, producer, partition, decision, moved_from, .. } => {
             let moved = |before| format!("{record} now goes to {partition} (was {}-{before}). ", partition.topic);
             moved_from.map(moved).unwrap_or_default() + &partitioned(record, producer, partition, decision)
@@ -70,7 +59,7 @@ fn client(kind: &EventKind) -> Option<String> {
                 None => format!("{producer} sent {records} to {partition} without waiting for an ack (acks=0)."),
             }
         }
-        EventKind::Warned { client, text } => format!("{client} logged a warning: {text}"),
+        EventKind::Warned { client, text } => format!("{} logged a warning: {text}", subject(client)),
         EventKind::BatchRetried { producer, batch, error } => {
             format!("{producer} will retry a batch for {} after {}.", batch.partition, error.error)
         }
@@ -87,8 +76,36 @@ fn client(kind: &EventKind) -> Option<String> {
         EventKind::PositionReset { consumer, partition, position, .. } => {
             format!("{consumer} set its position in {partition} to offset {position}.")
         }
-        _ => return None,
-    })
+        EventKind::SendFailed { producer, records, error } => {
+            format!("{producer}: {} failed with {error}", count(records.len(), "record"))
+        }
+        EventKind::RecordsRead { consumer, partition, first_offset, records } => {
+            format!("{consumer} read {partition} {}.", offsets(*first_offset, records.len()))
+        }
+        EventKind::ConsumerFailed { consumer, error } => format!("{consumer} failed with {error}"),
+        other => network(other),
+    }
+}
+
+fn metadata(client: &NodeId, reason: RefreshReason, topics: &[(Name, u32)]) -> String {
+    let did = match reason {
+        RefreshReason::FirstUse => "fetched metadata",
+        RefreshReason::Age => "refreshed its metadata",
+        RefreshReason::Error => "refreshed its metadata after an error",
+    };
+    let known = Vec::from_iter(topics.iter().map(|(topic, it)| format!("{topic} has {}", count(*it, "partition"))));
+    let found = match reason {
+        _ if !known.is_empty() => known.join(", "),
+        // A producer forgets a topic that it has not used for `metadata.max.idle.ms`, although the topic still exists.
+        RefreshReason::Age => "it knows no topic".to_owned(),
+        RefreshReason::FirstUse | RefreshReason::Error => "no topic was found".to_owned(),
+    };
+    format!("{} {did}: {found}.", subject(client))
+}
+
+/// "offset 3", or "offsets 3 to 5".
+fn offsets(first: u64, records: usize) -> String {
+    if records <= 1 { format!("offset {first}") } else { format!("offsets {first} to {}", first + records as u64 - 1) }
 }
 
 fn partitioned(record: &Record, producer: &str, partition: &TopicPartition, decision: &Decision) -> String {
@@ -108,10 +125,11 @@ fn partitioned(record: &Record, producer: &str, partition: &TopicPartition, deci
     }
 }
 
-/// Messages, and what a leader does with the batches in them.
-fn network(kind: &EventKind) -> Option<String> {
-    Some(match kind {
+/// Describes messages and what a leader does with the batches in them, and passes other events on.
+fn network(kind: &EventKind) -> String {
+    match kind {
         EventKind::MessageSent { message } => sent(message),
+        EventKind::MessageArrived { message } => format!("The {} reached {}.", name(message), message.to),
         EventKind::MessageLost { message } => {
             format!("The {} from {} was lost because the connection dropped.", name(message), message.from)
         }
@@ -120,8 +138,8 @@ fn network(kind: &EventKind) -> Option<String> {
             let partition = &batch.partition;
             format!("Broker {broker} ignored a duplicate batch: {partition} already has it at offset {base_offset}.")
         }
-        _ => return None,
-    })
+        other => cluster::sentence(other),
+    }
 }
 
 /// "Produce request".
@@ -144,10 +162,10 @@ fn sent(message: &MessageView) -> String {
 fn appended(broker: u32, batch: &BatchView, base_offset: u64) -> String {
     let partition = &batch.partition;
     let [record] = &*batch.records else {
-        let records = batch.records.len() as u64;
-        let last = (base_offset + records).saturating_sub(1);
+        let records = batch.records.len();
         return format!(
-            "Broker {broker} appended {records} records to {partition} at offsets {base_offset} to {last}."
+            "Broker {broker} appended {records} records to {partition} at {}.",
+            offsets(base_offset, records)
         );
     };
     let value = match &record.value {
@@ -162,7 +180,7 @@ fn finished(outcome: &Outcome) -> String {
     match (&outcome.error, &outcome.record) {
         // This error is the simulator's own; Kafka has no such name.
         (Some(error), _) if error.error == "NOT_APPLICABLE" => format!("The command was skipped. {}", error.message),
-        (Some(error), _) => format!("Failed with {error}"),
+        (Some(error), _) => format!("The command failed with {error}"),
         (None, Some(record)) => match record.offset {
             Some(offset) => {
                 format!("The record was written to {}-{} at offset {offset}.", record.topic, record.partition)
@@ -181,4 +199,20 @@ fn subject(node: &NodeId) -> String {
         name[..1].make_ascii_uppercase();
     }
     name
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn empty_refresh(reason: RefreshReason) -> String {
+        let client = NodeId::Producer { name: "shop".into() };
+        EventKind::MetadataRefreshed { client, reason, topics: Vec::new() }.description()
+    }
+
+    #[test]
+    fn a_periodic_refresh_does_not_call_a_forgotten_topic_missing() {
+        assert_eq!(empty_refresh(RefreshReason::Age), "shop refreshed its metadata: it knows no topic.");
+        assert_eq!(empty_refresh(RefreshReason::FirstUse), "shop fetched metadata: no topic was found.");
+    }
 }

@@ -2,6 +2,7 @@
 //!
 //! The full requests and responses are in [`crate::message`].
 
+use std::fmt;
 use std::rc::Rc;
 
 use serde::Serialize;
@@ -94,6 +95,12 @@ pub enum Api {
     AlterShareGroupOffsets,
     /// Deletes a share group's offsets for some topics.
     DeleteShareGroupOffsets,
+}
+
+impl fmt::Display for Api {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{self:?}")
+    }
 }
 
 /// A record batch, in flight or in a log.

@@ -263,7 +263,7 @@ impl Note {
             EventKind::BrokerFenced { .. } => plain("Declared dead (fenced)", Tone::Warn).or("Declared dead"),
             EventKind::Transaction(inner) => Note::of_transaction(inner),
             EventKind::Group(inner) => Note::of_group(inner, name),
-            other => plain(other.to_string(), Tone::Dim),
+            other => plain(other.description(), Tone::Dim),
         }
     }
 

@@ -104,7 +104,7 @@ fn compacted_topics_keep_the_latest_value_of_a_key() {
     run.until(14_999);
     assert_eq!(run.events("log_cleaned").len(), 0);
     run.until(15_000);
-    let sentence = |broker| format!("Broker {broker} cleaned p-0 up to offset 5: 3 of 5 records kept.");
+    let sentence = |broker| format!("Broker {broker} compacted p-0 up to offset 5 and kept 3 of 5 records.");
     assert_eq!(run.sentences("log_cleaned"), [sentence(1), sentence(2)]);
     run.act(r#"{ "do": "roll_segment", "topic": "p", "partition": 0 }"#);
     run.act(r#"{ "do": "clean_log", "topic": "p", "partition": 0 }"#);

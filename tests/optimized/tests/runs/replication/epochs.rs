@@ -43,7 +43,7 @@ fn a_tail_that_only_the_old_leader_had_is_cut() {
     run.until(60_000);
     run.broker("start_broker", 1);
     run.until(61_000);
-    assert_eq!(run.sentences("log_truncated"), ["Broker 1 truncates p-0 to offset 5."]);
+    assert_eq!(run.sentences("log_truncated"), ["Broker 1 truncated p-0 from offset 6 to 5."]);
     assert_eq!(run.offsets(), [(7, 7); 3]);
     for broker in [1, 2, 3] {
         assert_eq!(run.replica(broker).epochs, [(0, 0), (1, 5)], "broker {broker}");

@@ -89,7 +89,7 @@ impl Run {
 
     /// Sentences of the events of a kind.
     pub fn sentences(&mut self, kind: &str) -> Vec<String> {
-        self.events(kind).iter().map(Event::to_string).collect()
+        self.events(kind).iter().map(Event::description).collect()
     }
 
     /// The command's error as currently known, or an empty string.

@@ -123,6 +123,6 @@ impl Run {
     /// Sentences of the events of a kind.
     pub fn sentences(&mut self, kind: &str) -> Vec<String> {
         let is_wanted = |event: &Event| event.kind.name() == kind;
-        self.0.events(Time::ZERO, Time::MAX, 99_999, &is_wanted).iter().map(Event::to_string).collect()
+        self.0.events(Time::ZERO, Time::MAX, 99_999, &is_wanted).iter().map(Event::description).collect()
     }
 }

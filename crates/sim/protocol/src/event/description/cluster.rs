@@ -6,22 +6,39 @@ use units::count;
 
 use crate::event::{DeleteReason, EventKind, LinkState, RollReason};
 
-/// `None` if the event's stable text serves.
-pub(super) fn sentence(kind: &EventKind) -> Option<String> {
-    brokers(kind).or_else(|| replication(kind)).or_else(|| storage(kind))
+pub(super) fn sentence(kind: &EventKind) -> String {
+    match kind {
+        EventKind::TopicCreated { topic, partitions, replication_factor } => {
+            let partitions = count(*partitions, "partition");
+            format!("Topic {topic} was created with {partitions} and replication factor {replication_factor}.")
+        }
+        EventKind::PartitionsCreated { topic, before, after } => {
+            format!("{topic} grew from {before} to {after} partitions; 0 records moved.")
+        }
+        EventKind::TopicDeleted { topic } => format!("Topic {topic} was deleted."),
+        other => brokers(other),
+    }
 }
 
-fn brokers(kind: &EventKind) -> Option<String> {
-    Some(match kind {
+fn brokers(kind: &EventKind) -> String {
+    match kind {
+        EventKind::BrokerRegistered { broker } => format!("Broker {broker} registered."),
+        EventKind::BrokerStarted { broker } => format!("Broker {broker} started."),
         EventKind::BrokerStopped { broker, is_clean: true } => format!("Broker {broker} shut down cleanly."),
         EventKind::BrokerStopped { broker, is_clean: false } => format!("Broker {broker} crashed."),
         EventKind::BrokerPaused { broker } => format!("Broker {broker} is paused."),
         EventKind::BrokerResumed { broker } => format!("Broker {broker} resumed."),
         EventKind::BrokerFenced { broker } => format!("The controller fenced broker {broker}."),
         EventKind::BrokerUnfenced { broker } => format!("The controller unfenced broker {broker}."),
-        EventKind::LinkChanged { from, to, link: LinkState::Slow { delay } } => {
-            format!("The link between {from} and {to} has {delay} of extra latency.")
+        EventKind::ControllerElected { controller: Some(broker) } => {
+            format!("Broker {broker} is the active controller.")
         }
+        EventKind::ControllerElected { controller: None } => "There is no active controller.".to_owned(),
+        EventKind::LinkChanged { from, to, link } => match link {
+            LinkState::Whole => format!("The link between {from} and {to} works again."),
+            LinkState::Cut => format!("The link between {from} and {to} is cut."),
+            LinkState::Slow { delay } => format!("The link between {from} and {to} has {delay} of extra latency."),
+        },
         EventKind::ConfigChanged { topic, broker, name, value } => {
             let (resource, name) = match (topic, broker, crate::quota::Entity::split_key(name)) {
                 (Some(topic), ..) => (format!("topic {topic}"), &**name),
@@ -34,12 +51,16 @@ fn brokers(kind: &EventKind) -> Option<String> {
                 None => format!("{name} was reset to its default for {resource}."),
             }
         }
-        _ => return None,
-    })
+        other => replication(other),
+    }
 }
 
-fn replication(kind: &EventKind) -> Option<String> {
-    Some(match kind {
+fn replication(kind: &EventKind) -> String {
+    match kind {
+        EventKind::LeaderElected { partition, leader, leader_epoch } => {
+            format!("Broker {leader} leads {partition}, leader epoch {leader_epoch}.")
+        }
+        EventKind::LeaderLost { partition } => format!("{partition} has no leader."),
         EventKind::IsrChanged { partition, before, isr, elr, last_known_elr } => {
             let (from, to) = (ids(before), ids(isr));
             let change = match isr.len().cmp(&before.len()) {
@@ -74,12 +95,12 @@ fn replication(kind: &EventKind) -> Option<String> {
         EventKind::ReassignmentCancelled { partition, replicas } => {
             format!("Reassignment of {partition} was cancelled. Replicas: {}.", ids(replicas))
         }
-        _ => return None,
-    })
+        other => storage(other),
+    }
 }
 
-fn storage(kind: &EventKind) -> Option<String> {
-    Some(match kind {
+fn storage(kind: &EventKind) -> String {
+    match kind {
         EventKind::SegmentRolled { broker, partition, base_offset, reason } => {
             let why = match reason {
                 RollReason::Size => "the next batch would exceed segment.bytes",
@@ -112,8 +133,8 @@ fn storage(kind: &EventKind) -> Option<String> {
         EventKind::SegmentUploaded { partition, base_offset, .. } => {
             format!("Segment {base_offset} of {partition} was copied to remote storage.")
         }
-        _ => return None,
-    })
+        _ => unreachable!("the other kinds are handled above"),
+    }
 }
 
 /// Broker ids as Kafka's tools list them, or "none".
