@@ -351,6 +351,13 @@ impl Prediction {
         slices::at_once(self.answer_in_slices(scenario, settings))
     }
 
+    /// A text that the question looks for in vain, and the sentence of an event that has the wanted kind.
+    ///
+    /// Such a question still has an answer, such as no or 0, but the text is probably a mistake.
+    pub fn unmatched_text(&self, scenario: &Scenario, settings: &Settings) -> Option<(String, String)> {
+        answer::unmatched_text(self, &settings.apply(scenario).ok()?)
+    }
+
     /// Like [`Prediction::answer`], with [pauses](slices).
     pub async fn answer_in_slices(&self, scenario: &Scenario, settings: &Settings) -> Result<Answer, InputError> {
         Ok(match answer::read(self, scenario, settings).await? {

@@ -3,8 +3,10 @@
 mod finding;
 mod text;
 
+use course::condition::EVENTS_SEEN_MAX;
 use course::own::{MISSPELLED_TOPIC, missing_coordinators};
-use course::{Diagnostic, OwnLesson, Report, Severity, Step};
+use course::query::events::Filter;
+use course::{Condition, Diagnostic, OwnLesson, Report, Severity, Step};
 use engine::client::libraries::caveat;
 use engine::{Command, Event, EventKind, InputError, KafkaError, Time};
 
@@ -149,6 +151,7 @@ fn play(
             // Check the names and the text against the result.
             findings.extend(focus(step.focus.as_deref(), &runner.stage.opening));
             findings.extend(runner.take_events().into_iter().filter_map(unanswerable));
+            findings.extend(unmatched_text(&step, &runner));
             findings.extend(text::check(&step, &runner, &mut player));
             let picture = player.picture(FORMATS[0].size);
             let claim = picture.and_then(|picture| picture.facts.get(lead::CLAIM).cloned());
@@ -205,6 +208,26 @@ fn unanswerable(event: LessonEvent) -> Option<Finding> {
     Some(finding(Severity::Error, "ask", message, "Check the names and times in its compute field."))
 }
 
+/// Only a warning, because the answer to the step's question may be no or 0 on purpose.
+fn unmatched_text(step: &Step, runner: &LessonRunner) -> Option<Finding> {
+    let opening = &runner.stage.opening;
+    let asked = opening.lesson.prediction(step.ask.as_deref()?)?;
+    let act = asked.act.as_deref().and_then(|id| opening.lesson.act(id)).unwrap_or(runner.act());
+    let settings = if act.id == runner.act().id { &runner.stage.settings } else { &act.settings };
+    let (text, sentence) = asked.unmatched_text(opening.scenarios.get(&act.scenario)?, settings)?;
+    let message = format!("The prediction \"{}\" looks for \"{text}\", which no event of its kind contains.", asked.id);
+    let hint = format!("Correct the text, unless that is intended. The last event of its kind says: {sentence}");
+    Some(finding(Severity::Warning, "ask", message, hint))
+}
+
+/// The sentence of an event that has the kind of the step's `seen` condition, but not its text.
+fn near_miss(step: &Step, runner: &LessonRunner, player: &mut Player) -> Option<String> {
+    let Some(Condition::Seen { kind, contains, .. }) = &step.done else { return None };
+    let first = runner.stage.taken.first_event;
+    let events = player.runs.timelines_mut()[0].recent_from(first, EVENTS_SEEN_MAX, &|_| true);
+    Filter { kind, contains }.near_miss(&events)
+}
+
 /// What went wrong when the step's button was pressed. A step with a `done` condition may fail on purpose.
 fn check_action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
     let taken = &runner.stage.taken;
@@ -218,7 +241,11 @@ fn check_action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<
         Some(true) => return Vec::new(),
         Some(false) => {
             let message = format!("The step's done condition is not met when the step ends, at {}.", player.now());
-            let hint = "Correct the condition, or let the step run longer with run_to.";
+            let advice = "Correct the condition, or let the step run longer with run_to.";
+            let hint = match near_miss(step, runner, player) {
+                Some(sentence) => format!("{advice} The last event of its kind says: {sentence}"),
+                None => advice.to_owned(),
+            };
             return vec![refusal.unwrap_or_else(|| finding(Severity::Error, "done", message, hint))];
         }
         None => {}

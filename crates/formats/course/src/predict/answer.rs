@@ -43,6 +43,23 @@ pub(super) async fn read(asked: &Prediction, base: &Scenario, settings: &Setting
     }
 }
 
+/// See [`Prediction::unmatched_text`].
+pub(super) fn unmatched_text(asked: &Prediction, scenario: &Scenario) -> Option<(String, String)> {
+    let (filters, until) = match &asked.compute {
+        Question::Happens { kind, contains, by } => (vec![Filter { kind, contains }], *by),
+        Question::Count { kind, contains, by, before, before_contains, .. } => {
+            let end = before.iter().map(|kind| Filter { kind, contains: before_contains });
+            (end.chain([Filter { kind, contains }]).collect(), *by)
+        }
+        _ => return None,
+    };
+    if filters.iter().all(|filter| filter.contains.is_empty()) {
+        return None;
+    }
+    let recording = Recording::new(scenario, &commands_by(asked, until), until).ok()?;
+    filters.iter().find_map(|filter| Some((filter.contains.to_owned(), filter.near_miss(recording.events())?)))
+}
+
 /// The first time at which a question reads the scenario's run, if it does.
 fn recorded_until(question: &Question) -> Option<Duration> {
     match question {
