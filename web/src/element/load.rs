@@ -175,6 +175,10 @@ impl Loaded {
         if link.lesson.is_none() && !self.lesson.is_own && start.sandbox.is_none() && !has_settings {
             return start.continue_run(&link.commands, moment);
         }
+        if over.compare.is_none() {
+            // Here the settings do not reach a group that only the link's commands start.
+            start.settings.compare = course::link::comparison(&start.settings, &link.scenario);
+        }
         start.saved = link.sides(&start.settings)?.into_iter().next().map(|(_, commands)| (commands, moment));
         Ok(())
     }

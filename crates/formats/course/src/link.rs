@@ -3,6 +3,7 @@
 //! [`LinkWriter`] saves a run, [`decode()`] reads the string, and [`replay()`] places what it holds in a new run. The
 //! format is described in `docs/contributing/stored-formats.md`.
 
+mod comparison;
 mod corrections;
 mod cursor;
 mod position;
@@ -21,6 +22,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use thiserror::Error;
 
+pub use comparison::comparison;
 pub use position::{Position, Within};
 pub use replay::{Placing, Replay, replay};
 pub use writer::LinkWriter;

@@ -141,7 +141,11 @@ fn with_more_entries(mut shared: Shared, count: u64) -> Shared {
 fn story(mut timeline: Timeline<RunStats>) -> Vec<String> {
     let end = timeline.now() + Duration::from_secs(1);
     timeline.advance_to(end);
-    timeline.events(Time::from_millis(1_000), end, usize::MAX, &|_| true).iter().map(ToString::to_string).collect()
+    timeline
+        .events(Time::from_millis(1_000), end, usize::MAX, &|_| true)
+        .iter()
+        .map(engine::Event::description)
+        .collect()
 }
 
 #[test]
@@ -316,4 +320,20 @@ fn a_scenario_that_has_only_gained_inputs_of_a_view_needs_no_notice() {
     assert_eq!(notices(&saved), [""; 0]);
     saved.seed += 1;
     assert_eq!(notices(&saved).len(), 1);
+}
+
+#[test]
+fn a_link_compares_protocols_only_if_its_run_has_a_group() {
+    let mut link = Shared::new(LinkScenario::Name("grow-the-topic".into()));
+    link.settings.set("compare", "protocol=cooperative").expect("a comparison");
+    assert!(link.settings.apply_compare(&scenario_of(&link)).is_err(), "only links may ask for it");
+    assert_eq!(place(&link).compare, None);
+
+    let join = r#"{ "do": "consumer", "name": "A", "subscribe": ["events"], "configs": { "group.id": "g" } }"#;
+    let command = course::read::json::<Command>(join).expect("a command").into();
+    link.commands.push(course::link::SavedCommand { moment: link.moment, command });
+    assert_eq!(place(&link).compare, link.settings.compare);
+
+    link.lesson = Some("grow-the-topic".into());
+    assert_eq!(place(&link).compare, None);
 }

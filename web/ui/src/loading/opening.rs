@@ -132,7 +132,7 @@ pub async fn shared(link: &str) -> Result<Opened, InputError> {
     let opened = named_in(&shared).await?;
     let replay = (parsers.replay_link)(&shared, &opened.scenario)?;
     Ok(Opened {
-        settings: shared.settings,
+        settings: Settings { compare: replay.compare, ..shared.settings },
         commands: replay.commands,
         moment: replay.moment,
         notices: replay.notices,

@@ -117,13 +117,20 @@ impl Opening {
         };
         let view = shared.view.as_deref().and_then(View::from_id);
         let document = shared.script.as_ref().map(|saved| Document::of_link(saved, scenario)).unwrap_or_default();
-        Opening { view, document, focus: shared.focus.clone(), compare: shared.settings.compare.clone(), ..opening }
+        Opening { view, document, focus: shared.focus.clone(), ..opening }
     }
 
-    /// The same with a link's placed commands and playhead.
+    /// The same with a link's comparison and its placed commands and playhead.
     pub(super) fn placed(self, replay: course::link::Replay) -> Opening {
         let position = if replay.moment == Moment::default() { self.position } else { Position::at(replay.moment) };
-        Opening { scenario: replay.scenario, commands: replay.commands, position, notices: replay.notices, ..self }
+        Opening {
+            scenario: replay.scenario,
+            commands: replay.commands,
+            compare: replay.compare,
+            position,
+            notices: replay.notices,
+            ..self
+        }
     }
 
     pub(super) fn version(&self) -> Result<Version, InputError> {

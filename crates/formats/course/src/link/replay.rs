@@ -9,8 +9,8 @@ use secrets::Dropped;
 
 use super::corrections::engine_may_differ;
 use super::cursor::Cursor;
-use super::{ENGINE_VERSION, Position, Shared, Within, has_hash};
-use crate::Settings;
+use super::{ENGINE_VERSION, Position, Shared, Within, comparison, has_hash};
+use crate::settings::{Settings, Side};
 
 /// Settings that are tried as the cause of an error; each try validates the scenario again.
 const SUSPECTS_MAX: usize = 64;
@@ -21,6 +21,8 @@ pub struct Replay {
     /// The scenario with the link's settings applied. The sequence numbers below are valid only for it; on any other
     /// scenario, such as the second side of a comparison, use [`engine::timeline::by_time`].
     pub scenario: Scenario,
+    /// The link's [`comparison`], which replaces the one in its settings.
+    pub compare: Option<Side>,
     /// The commands, for `Timeline::with_commands`.
     pub commands: Vec<TimedCommand>,
     /// The playhead, for `Timeline::seek_moment`. The sequence number `u64::MAX` means the end of the instant.
@@ -56,9 +58,12 @@ impl Placing {
     ///
     /// # Errors
     /// A setting or comparison does not fit the scenario, the result is invalid, or a time is out of range.
-    pub fn new(shared: Shared, scenario: &Scenario) -> Result<Placing, InputError> {
+    pub fn new(mut shared: Shared, scenario: &Scenario) -> Result<Placing, InputError> {
         check_times(&shared)?;
         let commands = by_time(&shared, 0);
+        // A lesson's settings do not reach a group that only commands start.
+        let reached = if shared.lesson.is_some() { &[] } else { &commands[..] };
+        shared.settings.compare = comparison(&shared.settings, &shared.settings.added(scenario, reached).whole);
         let start = |settings: &Settings| start(settings, scenario, &commands);
         let (scenario, cursor) =
             start(&shared.settings).map_err(|error| blame(&shared.settings, &|it| start(it).err(), error))?;
@@ -119,6 +124,7 @@ impl Placing {
         }
         Replay {
             scenario: self.scenario.clone(),
+            compare: self.shared.settings.compare.clone(),
             commands: self.commands.clone(),
             moment: self.playhead.moment,
             notices,

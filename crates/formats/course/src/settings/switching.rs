@@ -80,13 +80,7 @@ impl Settings {
     /// The scenarios of the other sides: none, one or two.
     pub fn apply_compare(&self, scenario: &Scenario) -> Result<Vec<Scenario>, InputError> {
         let Some(side) = &self.compare else { return Ok(Vec::new()) };
-        let other = |value: &String| {
-            if side.name == "protocol" && current(&self.with_choices(scenario)?, "protocol").is_none() {
-                // Released links compare protocols even where only commands start the group.
-                return self.apply(scenario);
-            }
-            self.switched(&Settings::default(), scenario, &side.name, value)?.apply(scenario)
-        };
+        let other = |value: &String| self.switched(&Settings::default(), scenario, &side.name, value)?.apply(scenario);
         side.values.iter().map(other).collect()
     }
 }
