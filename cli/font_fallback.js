@@ -3,7 +3,6 @@
 // @ts-check
 import { EM, Font, escaped, rightEdge } from "./font.js";
 import { readSystemFont, systemFontFiles } from "./font_files.js";
-import { displayed, fromLeftToRight, levelsOf } from "./text_direction.js";
 
 /** Visible characters that the subsets in `static/fonts` do not cover. */
 const OUTSIDE_FONTS = /[^\s\p{Default_Ignorable_Code_Point} -\xffıŒœ–—‘’‚“”„•…′″‹›€™↑↓−]/gu;
@@ -21,6 +20,7 @@ export class FontFallback {
   /** @type {Set<string>} The characters that no font has drawn. */
   missing = new Set();
   #Resvg;
+  #bidi;
   #ours;
   #given;
   /** @type {Map<boolean, Font[]>} For regular and for bold text. */
@@ -32,11 +32,13 @@ export class FontFallback {
 
   /**
    * @param {typeof import("@resvg/resvg-wasm").Resvg} Resvg
+   * @param {import("bidi-js").Bidi} bidi
    * @param {import("./font_files.js").Face[]} ours
    * @param {Uint8Array[]} given Fonts to try before those of the system.
    */
-  constructor(Resvg, ours, given) {
+  constructor(Resvg, bidi, ours, given) {
     this.#Resvg = Resvg;
+    this.#bidi = bidi;
     this.#ours = ours.map((face) => ({ ...face, font: new Font(Resvg, () => face.bytes) }));
     this.#given = given.map((bytes) => new Font(Resvg, () => bytes));
   }
@@ -54,7 +56,7 @@ export class FontFallback {
   #line({ x, y = "0", "text-anchor": anchor = "start", ...style }, content) {
     const spans = [...content.matchAll(/<tspan([^>]*)>([^<]*)<\/tspan>|[^<]+/g)];
     const pieces = spans.flatMap(([plain, tag = "", text = plain]) => this.#pieces(unescaped(text).normalize(), { ...style, ...attributesOf(tag) }));
-    const shapes = fromLeftToRight(runsOf(pieces)).map((run) => this.#shape({ ...run, text: displayed(run) }));
+    const shapes = runsOf(pieces, this.#bidi).map((run) => this.#shape({ ...run, text: displayed(run, this.#bidi) }));
     const total = shapes.reduce((sum, { width }) => sum + width, 0);
     let right = Number(x ?? 0) - (total * ["start", "middle", "end"].indexOf(anchor)) / 2;
     const placed = shapes.map(({ markup, width }) => {
@@ -123,19 +125,38 @@ export class FontFallback {
 }
 
 /**
- * Joins neighbors of the same style, font and direction.
+ * Joins neighbors of the same style, font and direction, and orders these runs from left to right.
  * @param {Piece[]} pieces
+ * @param {import("bidi-js").Bidi} bidi
  */
-function runsOf(pieces) {
-  /** @type {(Piece & { level: number })[]} */
+export function runsOf(pieces, bidi) {
+  const line = pieces.map(({ text }) => text).join("");
+  const embedding = bidi.getEmbeddingLevels(line, "ltr");
+  const order = bidi.getReorderedIndices(line, embedding);
+  /** @type {(Piece & { level: number, place: number })[]} */
   const runs = [];
-  for (const [index, level] of levelsOf(pieces.map(({ text }) => text)).entries()) {
-    const [piece, last] = [pieces[index], runs.at(-1)];
+  let end = 0;
+  for (const piece of pieces) {
+    const start = end;
+    end += piece.text.length;
     if (/\p{Bidi_Control}/u.test(piece.text)) continue;
+    const level = embedding.levels[start];
+    const last = runs.at(-1);
     if (last?.style === piece.style && last.font === piece.font && last.level === level && !SYLLABLE.test(last.text)) last.text += piece.text;
-    else runs.push({ ...piece, level });
+    else runs.push({ ...piece, level, place: order.indexOf(start) });
   }
-  return runs;
+  return runs.sort((one, other) => one.place - other.place);
+}
+
+/**
+ * resvg reverses right-to-left letters by itself, but not the punctuation between them.
+ * @param {{ text: string, level: number }} run An odd level runs from right to left.
+ * @param {import("bidi-js").Bidi} bidi
+ */
+export function displayed({ text, level }, bidi) {
+  const signs = [...text];
+  if (level % 2 === 0 || signs.some((sign) => ["R", "AL"].includes(bidi.getBidiCharTypeName(sign)))) return text;
+  return signs.reverse().map((sign) => bidi.getMirroredCharacter(sign) ?? sign).join("");
 }
 
 /**

@@ -2,6 +2,8 @@
 // @ts-check
 import { Failure, errorCode } from "./errors.js";
 
+export const loadBidi = () => import("bidi-js").catch(explainMissing);
+
 export const loadFflate = () => import("fflate").catch(explainMissing);
 
 export const loadParse5 = () => import("parse5").catch(explainMissing);

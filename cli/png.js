@@ -6,7 +6,7 @@ import { Failure } from "./errors.js";
 import { readInput } from "./files.js";
 import { FontFallback } from "./font_fallback.js";
 import { ourFaces } from "./font_files.js";
-import { loadResvg } from "./libraries.js";
+import { loadBidi, loadResvg } from "./libraries.js";
 import { siteFolder } from "./site.js";
 
 const PIXELS_MAX = 8000 * 8000;
@@ -23,7 +23,8 @@ export async function rasterizer(scale, fallbacks, site = siteFolder()) {
   await initWasm(readFile(new URL(import.meta.resolve("@resvg/resvg-wasm/index_bg.wasm"))));
   const faces = await ourFaces(site);
   const fontBuffers = faces.map(({ bytes }) => bytes);
-  const fallback = new FontFallback(Resvg, faces, await Promise.all(fallbacks.map(readFont)));
+  const { default: createBidi } = await loadBidi();
+  const fallback = new FontFallback(Resvg, createBidi(), faces, await Promise.all(fallbacks.map(readFont)));
   /**
    * @template T
    * @param {(image: ReturnType<InstanceType<typeof Resvg>["render"]>) => T} read
