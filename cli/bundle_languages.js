@@ -2,11 +2,10 @@
 // @ts-check
 import { resolve } from "node:path";
 
-import { inUtf8 } from "../web/widget/catalog_encoding.js";
+import { decodeCatalog } from "../web/decoding.js";
 import { Failure, explain } from "./errors.js";
-import { readInput } from "./files.js";
+import { decodeInput, readInput } from "./files.js";
 import { figureLanguage, loadLanguage, wanted } from "./languages.js";
-import { decode } from "./lesson_text.js";
 
 /** @typedef {import("./languages.js").Choice} Choice */
 
@@ -70,5 +69,5 @@ async function pageText(choice) {
 
 /** @param {string} path */
 async function publishedCatalog(path) {
-  return decode(Buffer.from(inUtf8(await readInput(path)))).replace(/\r\n?/g, "\n").replace(COMMENT, "");
+  return decodeInput(path, await readInput(path), decodeCatalog).replace(/\r\n?/g, "\n").replace(COMMENT, "");
 }

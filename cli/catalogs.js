@@ -1,6 +1,6 @@
 // Tells a teacher's catalog from the catalogs of other programs in the same folder.
 // @ts-check
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { siteFolder } from "./site.js";
@@ -23,15 +23,13 @@ let ownMessages;
 export function isOwnCatalog(file, read) {
   if (OTHER_CATALOGS.test(file)) return false;
   const text = read();
-  const known = (ownMessages ??= readTemplates());
+  const known = (ownMessages ??= readTemplate());
   const messages = messagesOf(text);
   return OWN_HEADER.test(text) || 2 * messages.filter((message) => known.has(message)).length >= messages.length;
 }
 
-function readTemplates() {
-  const folder = join(siteFolder(), "languages");
-  const templates = readdirSync(folder).filter((name) => name.endsWith(".pot"));
-  return new Set(templates.flatMap((name) => messagesOf(readFileSync(join(folder, name), "utf8"))));
+function readTemplate() {
+  return new Set(messagesOf(readFileSync(join(siteFolder(), "languages/messages.pot"), "utf8")));
 }
 
 /**

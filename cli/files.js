@@ -3,6 +3,7 @@
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { dirname, extname } from "node:path";
 
+import { decodeFile, markedEncoding } from "../web/decoding.js";
 import { Failure, UsageError, errorCode, explain } from "./errors.js";
 
 /** @param {string} file */
@@ -12,6 +13,27 @@ export async function readInput(file) {
   } catch (error) {
     throw new Failure(`Cannot read ${file}: ${errorCode(error) === "EISDIR" ? "it is a folder" : explain(error)}.`);
   }
+}
+
+/**
+ * Decodes a file, or fails with its name and the cause.
+ * @param {string} file
+ * @param {Buffer} bytes
+ */
+export function decodeInput(file, bytes, decode = decodeFile) {
+  try {
+    return decode(bytes);
+  } catch (error) {
+    throw new Failure(`Cannot read ${file}. ${explain(error)}`);
+  }
+}
+
+/**
+ * Decodes a file lossily and without NUL, only to search it. A file that matches is then read, and refused if it is invalid.
+ * @param {Buffer} bytes
+ */
+export function searchable(bytes) {
+  return new TextDecoder(markedEncoding(bytes)).decode(bytes).replaceAll("\0", "");
 }
 
 /**

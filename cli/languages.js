@@ -2,8 +2,7 @@
 // @ts-check
 import { readArticle } from "./article.js";
 import { Failure, UsageError, errorCode, explain } from "./errors.js";
-import { readInput } from "./files.js";
-import { decode } from "./lesson_text.js";
+import { readInput, searchable } from "./files.js";
 import { loadParse5 } from "./libraries.js";
 import { loadApi } from "./site.js";
 
@@ -56,7 +55,8 @@ export async function loadLanguage({ language, messages }) {
   const [api, catalog] = [await loadApi(), messages === undefined ? undefined : await readInput(messages)];
   const text = await api.pageText({ language, messages: catalog }).catch((error) => {
     // The API's message ends with the name of its option.
-    throw Object.assign(error, { message: error.message.replace(` (${error.path})`, "") });
+    const message = error.message.replace(` (${error.path})`, "");
+    throw Object.assign(error, { message: errorCode(error) === "language.catalog" ? `${messages}: ${message}` : message });
   });
   return { tag: language ?? text.language, text };
 }
@@ -85,7 +85,7 @@ export async function languageOptions({ language, messages }) {
  * @returns {Promise<{ page: Choice, widgets: Choice[] }>}
  */
 export async function articleChoices(file, bytes) {
-  if (!/<(script|logarium-widget)\b/i.test(decode(bytes))) return { page: {}, widgets: [] };
+  if (!/<(script|logarium-widget)\b/i.test(searchable(bytes))) return { page: {}, widgets: [] };
   const [{ html }, parse5] = await Promise.all([readArticle(file, bytes), loadParse5()]);
   const elements = elementsIn(parse5.parseFragment(html()));
   const scripts = elements.filter((element) => element.tagName === "script" && /logarium/i.test(attribute(element, "src") ?? ""));

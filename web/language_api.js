@@ -1,10 +1,10 @@
 // Loads languages for the API's synchronous functions.
 // @ts-check
+import { decodeCatalog } from "./decoding.js";
 import { LogariumError } from "./error.js";
-import { inUtf8 } from "./widget/catalog_encoding.js";
 import { loadCatalog, pageEntries } from "./widget/element_language.js";
 
-/** @typedef {{ api_load_language(tag?: string, catalog?: Uint8Array, warns?: boolean): Promise<string> }} Glue */
+/** @typedef {{ api_load_language(tag?: string, catalog?: string, warns?: boolean): Promise<string> }} Glue */
 
 /** The shipped languages and the pseudo-language. */
 const BUILT_IN = ["de", "es", "zh", "en-XA"];
@@ -22,7 +22,7 @@ export async function loadDefaultLanguages(glue) {
 /** @param {Glue} glue */
 async function loadPageLanguage(glue) {
   const { "page-language": tag, "page-messages": address } = pageEntries(document.documentElement);
-  await glue.api_load_language(tag || undefined, address ? new TextEncoder().encode(await loadCatalog(address)) : undefined, true);
+  await glue.api_load_language(tag || undefined, address ? await loadCatalog(address) : undefined, true);
 }
 
 /**
@@ -36,12 +36,21 @@ export function languageTag(language) {
 }
 
 /**
- * Validates the option `messages`, and returns the catalog's bytes in UTF-8.
+ * Validates the option `messages`, and returns the catalog's text.
  * @param {unknown} messages
  */
-export function catalogBytes(messages) {
+export function catalogText(messages) {
   if (messages === undefined || messages === null) return undefined;
-  if (messages instanceof Uint8Array) return inUtf8(messages);
-  if (typeof messages === "string" && messages.includes("msgid")) return inUtf8(new TextEncoder().encode(messages));
+  if (messages instanceof Uint8Array) return decoded(messages);
+  if (typeof messages === "string" && messages.includes("msgid")) return messages;
   throw new LogariumError("options.messages", "`messages` must be the content of a PO file, as a string or a Uint8Array.", { path: "options.messages" });
+}
+
+/** @param {Uint8Array} catalog */
+function decoded(catalog) {
+  try {
+    return decodeCatalog(catalog);
+  } catch (error) {
+    throw new LogariumError("language.catalog", /** @type {Error} */ (error).message, { path: "messages" });
+  }
 }

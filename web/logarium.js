@@ -4,7 +4,7 @@ import { LogariumError, currentGeneration, guard, guarded, instanceWith, loadTex
 import { failuresApi } from "./failures_api.js";
 import { adoptParts } from "./loading/parts.js";
 import { identify } from "./identify_api.js";
-import { catalogBytes, languageTag, loadDefaultLanguages } from "./language_api.js";
+import { catalogText, languageTag, loadDefaultLanguages } from "./language_api.js";
 import { logsApi } from "./logs_api.js";
 import { partitionerApi } from "./partitioner_api.js";
 import { defineWidget } from "./element.js";
@@ -41,7 +41,7 @@ export function readersCopy(attribute, value) {
 }
 
 async function loadLanguage({ language, messages }, warns) {
-  const request = [languageTag(language), catalogBytes(messages), warns];
+  const request = [languageTag(language), catalogText(messages), warns];
   await init();
   return JSON.parse(await guarded(api().api_load_language(...request)));
 }
@@ -149,10 +149,16 @@ export function checkLesson(input, options = {}) {
 }
 
 export async function checkCatalog(input) {
-  const bytes = catalogBytes(fileBytes(input));
+  let text = input;
+  try {
+    if (typeof input !== "string") text = catalogText(fileBytes(input));
+  } catch (error) {
+    if (error.code !== "language.catalog") throw error;
+    return { problems: [{ severity: "error", line: null, message: error.message, hint: null }] };
+  }
   await init();
-  const [template, released] = await Promise.all([loadText("languages/messages.pot"), loadText("languages/released.pot"), instanceWith(["catalogs"])]);
-  return { problems: JSON.parse(guard(() => api().api_check_catalog(bytes, template, released))) };
+  const [template] = await Promise.all([loadText("languages/messages.pot"), instanceWith(["catalogs"])]);
+  return { problems: JSON.parse(guard(() => api().api_check_catalog(text, template))) };
 }
 
 export function renderLesson(input, options = {}) {

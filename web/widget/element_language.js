@@ -1,9 +1,9 @@
 // The language that a page chooses for its widgets, and the download of a teacher's own catalog.
 // @ts-check
+import { decodeCatalog } from "../decoding.js";
 import { loadText } from "../instance.js";
 import { once } from "../loading/downloads.js";
-import { inUtf8 } from "./catalog_encoding.js";
-import { downloadFile } from "./element_lesson.js";
+import { decodeDownload, downloadFile } from "./element_lesson.js";
 
 /** The entries of {@link pageEntries}. */
 export const PAGE_ENTRIES = ["page-language", "page-messages", "html-lang"];
@@ -40,21 +40,8 @@ export function loadCatalog(address) {
   if (address.startsWith("languages/own/") && document.getElementById("logarium-files")) return loadText(address);
   const base = document.baseURI;
   return once(catalogs, URL.canParse(address, base) ? new URL(address, base).href : address, async () => {
-    const chunks = /** @type {BlobPart[]} */ (await downloadFile(address, "messages"));
-    return decode(inUtf8(new Uint8Array(await new Blob(chunks).arrayBuffer())));
+    return decodeDownload(await downloadFile(address, "messages"), address, "messages", decodeCatalog);
   });
-}
-
-/**
- * Also reads the encodings that editors on Windows write, as `logarium check` does.
- * @param {Uint8Array} bytes
- */
-function decode(bytes) {
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]] ?? "windows-1252").decode(bytes);
-  }
 }
 
 /**

@@ -1,5 +1,6 @@
 // A teacher's own lesson file for a widget: fetched from `src`, or taken from `lesson-text` or a script inside it.
 // @ts-check
+import { decodeFile, markedEncoding } from "../decoding.js";
 import { LogariumError } from "../instance.js";
 
 const INLINE_TYPE = "application/toml";
@@ -77,9 +78,31 @@ export async function loadLessonFile(element) {
   if ((src || inline !== null) && element.getAttribute("figure")?.trim()) {
     throw new LogariumError("widget.attribute", `A widget can show only one thing at a time. Remove either figure or ${src ? "src" : inlineName}.`, { path: "figure" });
   }
-  if (inline !== null) return entries(hasFigure(element) ? "inline.logarium" : "inline lesson", [new TextEncoder().encode(inline)]);
+  if (inline !== null) return entries(hasFigure(element) ? "inline.logarium" : "inline lesson", new TextEncoder().encode(inline));
   if (!src) return {};
-  return entries(fileName(address(src, "src")), await downloadFile(src, "src"));
+  const saved = await downloadFile(src, "src");
+  // The wasm module reads UTF-8, and refuses a file that is too large.
+  const isConverted = markedEncoding(saved)?.startsWith("UTF-16") && saved.length <= BYTES_MAX;
+  const bytes = isConverted ? new TextEncoder().encode(decodeDownload(saved, src, "src", decodeFile)) : saved;
+  return entries(fileName(address(src, "src")), bytes);
+}
+
+/**
+ * Decodes the file that an attribute names, or throws an error with the file's name and the cause.
+ * @param {Uint8Array} bytes
+ * @param {string} src
+ * @param {FileAttribute} attribute
+ * @param {(bytes: Uint8Array) => string} decode
+ */
+export function decodeDownload(bytes, src, attribute, decode) {
+  try {
+    return decode(bytes);
+  } catch (error) {
+    const url = address(src, attribute);
+    const name = url.protocol.startsWith("http") ? fileName(url) : attribute;
+    const code = attribute === "src" ? "file.not_text" : "language.catalog";
+    throw new LogariumError(code, `${name}: ${/** @type {Error} */ (error).message}`, { path: attribute });
+  }
 }
 
 /** @param {Element} element */
@@ -100,12 +123,12 @@ async function childrenParsed(element) {
 }
 
 /**
- * Attributes are strings, so the content has one character for each byte. The wasm module detects the encoding.
+ * Attributes are strings, so the content has one character for each byte.
  * @param {string} name
- * @param {Uint8Array[]} chunks
+ * @param {Uint8Array} bytes
  */
-function entries(name, chunks) {
-  const file = chunks.map((chunk) => Array.from(chunk, (byte) => String.fromCharCode(byte)).join("")).join("");
+function entries(name, bytes) {
+  const file = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
   return { "file-name": name, file };
 }
 
@@ -150,15 +173,15 @@ export async function downloadFile(src, attribute) {
     const hint = [401, 403].includes(response.status) ? "Make the file readable without a login." : `Check the address in ${attribute}, which is relative to this page.`;
     throw unreachable(url, attribute, `The server answered with status ${response.status}.`, hint);
   }
-  const [reader, chunks] = [response.body?.getReader(), /** @type {Uint8Array[]} */ ([])];
+  const [reader, chunks] = [response.body?.getReader(), /** @type {BlobPart[]} */ ([])];
   for (let size = 0; reader && size <= BYTES_MAX; ) {
     const { value } = await reader.read().catch(fail);
-    if (!value) return chunks;
+    if (!value) break;
     chunks.push(value);
     size += value.length;
   }
   await reader?.cancel();
-  return chunks;
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
 
 /**

@@ -249,6 +249,7 @@ for (const [file, attributes, language, text] of [["iso-8859-2.po", "", "pl", "k
 
 for (const [name, attributes, message, code, fallback] of [
   ["a broken catalog", `language="en-XA" messages="data:,Not%20found"`, /Line 1/, "language.catalog", "en-XA"],
+  ["a catalog in an undeclared charset", `language="en-XA" messages="data:,%E9"`, /messages: The file is not valid UTF-8/, "language.catalog", "en-XA"],
   ["a missing catalog", 'language="en-XA" messages="missing.po"', /missing\.po.*404/, "file.unreachable", "en-XA"],
   ["Traditional Chinese without a catalog", 'language="zh-TW"', /no translation for "zh-TW"/, "language.unknown", "en"],
 ]) {

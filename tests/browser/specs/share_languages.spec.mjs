@@ -75,7 +75,7 @@ test("a picture that a reader saves is in the widget's language", async ({ page,
 
 test("a widget reads a catalog in the encodings that `check` accepts", async ({ page, host, baseURL }) => {
   const text = catalog("fr", "{client} hache la clé avec {function}.");
-  const files = [Buffer.from(`\ufeff${text}`, "utf16le"), Buffer.from(text, "latin1")];
+  const files = [Buffer.from(`\ufeff${text}`, "utf16le"), Buffer.from(text.replace("fr\\n", "fr\\nContent-Type: text/plain; charset=CP1252\\n"), "latin1")];
   const widgets = files.map((file) => `<logarium-widget messages="data:;base64,${file.toString("base64")}" figure="${KEYS}"></logarium-widget>`);
   await page.goto(host(`<script type="module" src="${baseURL}logarium.js"></script>${widgets.join("")}`));
   await expect(page.locator("logarium-widget .picture-svg")).toContainText(files.map(() => "hache la clé"));

@@ -15,25 +15,18 @@ const saved = (file) => readFileSync(new URL(`../../data/catalogs/${file}`, impo
 /** Catalogs that `msgfmt -c` accepts, with their language and a part of their translation. */
 const SAVED = [
   ["after-two-upgrades.po", "fr", "chaque clé"],
-  ["octal-escapes.po", "fr", "« reste »"],
   ["iso-8859-2.po", "pl", "każdego"],
-  ["iso-8859-2-escapes.po", "pl", "każdego"],
   ["cp1251.po", "ru", "хеширует ключ"],
   ["koi8-r.po", "ru", "хеширует ключ"],
-  ["cp850.po", "fr", " clé "],
-  ["koi8-t.po", "tg", "ҳар калид"],
-  ["viscii.po", "vi", "băm mỗi khóa Ỹ"],
-  ["georgian-ps.po", "ka", "გასაღები"],
   ["british.po", "en-GB", "works out each colour"],
   ["shift-jis.po", "ja", "ソアを表示"],
-  ["shift-jis-escapes.po", "ja", "ソアを表示"],
   ["big5.po", "zh-TW", "功能許可"],
   ["serbian-latin.po", "sr@latin", "hešira"],
   ["serbian-latin.po", "sr-Latn", "hešira"],
 ];
 
 export async function run(t) {
-  const { default: init, Simulation, checkCatalog, checkLesson, renderGif, renderLesson } = await import(pathToFileURL(`${t.dist}/logarium.js`).href);
+  const { default: init, Simulation, checkCatalog, checkLesson, pageText, renderGif, renderLesson } = await import(pathToFileURL(`${t.dist}/logarium.js`).href);
   await init();
 
   await t.test("in Node, init() is enough for every shipped language", () => {
@@ -126,21 +119,29 @@ export async function run(t) {
     assert.deepEqual([picture.includes("każdego"), /\d klucz/.test(picture)], [true, false]);
   });
 
-  await t.test("a charset that Node would garble is refused, unless an editor has saved the file as UTF-8", async () => {
+  await t.test("a catalog that cannot be read as it says is refused with the cause", async () => {
     const declaring = (charset, text) => catalog("ko", `{client} ${text} {function}`).replace("ko\\n", `ko\\nContent-Type: text/plain; charset=${charset}\\n`);
-    // The bytes in EUC-TW are also valid UTF-8.
-    for (const [charset, bytes] of [["CP949", "\x8cc"], ["BIG5-HKSCS", "\x9d\xef"], ["EUC-TW", "\xc4\xa1\xc4\xa8"]]) {
-      const messages = Buffer.from(declaring(charset, bytes), "latin1");
-      await assert.rejects(init({ messages }), { code: "language.catalog", message: new RegExp(`${charset}.*msgconv`) });
+    const bytes = (charset, text) => Buffer.from(declaring(charset, text), "latin1");
+    for (const [messages, cause] of [
+      [bytes("CP949", "\x8cc"), /CP949.*msgconv/],
+      [bytes("BIG5-HKSCS", "\x9d\xef"), /BIG5-HKSCS.*msgconv/],
+      [saved("cp850.po"), /CP850.*msgconv/],
+      [saved("octal-escapes.po"), /Line 11: Escaped bytes.*msgconv/],
+      [bytes("UTF-8", "\xe9"), /not valid UTF-8/],
+      [Buffer.from(declaring("ISO-8859-1", "é")), /ISO-8859-1, but the file is UTF-8/],
+      [Buffer.from(declaring("UTF-8", "é"), "utf16le"), /without a byte order mark/],
+    ]) {
+      await assert.rejects(init({ messages }), { code: "language.catalog", message: cause });
     }
-    await init({ messages: declaring("CP949", "똠") });
-    assert.match(renderLesson(KEYS, { language: "ko" }), /똠/);
+    for (const messages of [declaring("CP949", "똠"), Buffer.from(declaring("ASCII", "똠")), Buffer.from(`\ufeff${declaring("CP1252", "똠")}`)]) {
+      await init({ messages });
+      assert.match(renderLesson(KEYS, { language: "ko" }), /똠/);
+    }
   });
 
   await t.test("a broken catalog is reported with its line", async () => {
     const broken = catalog("fr", "{clé}");
     await assert.rejects(init({ messages: broken.replace('\\n"', "") }), { code: "language.catalog", message: /Line 2: .*quote/ });
-    await assert.rejects(init({ messages: saved("johab.po") }), { code: "language.catalog", message: /Line 5: .*JOHAB/ });
     const places = async (input) => (await checkCatalog(input)).problems.map(({ severity, line }) => `${severity} ${line}`);
     assert.deepEqual(await places(broken), ["error 5"]);
     assert.deepEqual(await places(catalog("fr", HEADLINE)), []);
@@ -148,8 +149,12 @@ export async function run(t) {
     assert.deepEqual(await places(Uint8Array.of(0xde, 0x12, 0x04, 0x95, 0, 0, 0, 0, 1, 0, 0, 0)), ["error null"]);
   });
 
-  await t.test("a released message is either current or named as reworded", async () => {
-    const { problems } = await checkCatalog(readFileSync(`${t.dist}/languages/released.pot`));
-    assert.deepEqual(problems.filter(({ severity, message }) => severity !== "warning" || !message.includes("has reworded")), []);
+  await t.test("the translation of a reworded message is still used", async () => {
+    const messages = `${catalog("fr", HEADLINE)}
+msgid "Your progress could not be saved. Keep this page open, and check that you are online and signed in."
+msgstr "Progression non enregistrée."`;
+    assert.match((await checkCatalog(messages)).problems[0].message, /has reworded .* still applies/);
+    const translations = new Map((await pageText({ messages })).translations);
+    assert.equal(translations.get("Your progress could not be saved. Check that you are online."), "Progression non enregistrée.");
   });
 }

@@ -65,8 +65,8 @@ functions! {
         selection::select_files;
     fn api_compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> = figures::compile_figure;
     fn api_readers_copy(attribute: &str, value: &str) -> String = embedding::readers_copy::of_attribute;
-    fn api_load_language(tag: Option<String>, catalog: Option<Vec<u8>>, warns: bool) -> js_sys::Promise = language::load;
-    fn api_check_catalog(bytes: &[u8], template: &str, released: &str) -> String = language::check_catalog;
+    fn api_load_language(tag: Option<String>, catalog: Option<String>, warns: bool) -> js_sys::Promise = language::load;
+    fn api_check_catalog(text: &str, template: &str) -> String = language::check_catalog;
     fn api_check_lesson(name: &str, bytes: &[u8], language: Option<String>) -> String = lesson::check_lesson;
     fn api_render_lesson(name: &str, bytes: &[u8], step: Option<String>, at: Option<f64>, options: &str) -> Result<String, JsValue> =
         lesson::render_lesson;

@@ -17,10 +17,9 @@ const NOT_LOADED: &str = "language.not_loaded";
 
 /// Loads a language, with a teacher's catalog if there is one. The promise returns the language's [`PageText`] as JSON.
 /// With `warns`, the catalog's mistakes are written to the console.
-pub fn load(tag: Option<String>, catalog: Option<Vec<u8>>, warns: bool) -> Promise {
+pub fn load(tag: Option<String>, text: Option<String>, warns: bool) -> Promise {
     future_to_promise(async move {
         let refuse = |error: InputError| error::to_js(&error);
-        let text = catalog.as_deref().map(decoded).transpose().map_err(refuse)?;
         let language = ui::loading::languages::load(tag.as_deref(), text.as_deref()).await.map_err(refuse)?;
         if warns && let Some(text) = &text {
             ui::loading::languages::warn_of_mistakes(text);
@@ -63,22 +62,10 @@ pub fn check_figure(text: &str, tag: Option<&str>) -> Report {
 }
 
 /// Returns the problems of a catalog as JSON. `Part::Catalogs` must be loaded.
-pub fn check_catalog(bytes: &[u8], template: &str, released: &str) -> String {
-    let problems = match decoded(bytes) {
-        Ok(text) => Vec::from_iter((catalogs().check)(&text, template, released).into_iter().map(|problem| {
-            let severity = if problem.is_error { Severity::Error } else { Severity::Warning };
-            Diagnostic { line: problem.line, ..Diagnostic::new(severity, problem.message, String::new()) }
-        })),
-        Err(error) => vec![Diagnostic::new(Severity::Error, error.message, error.hint)],
-    };
+pub fn check_catalog(text: &str, template: &str) -> String {
+    let problems = Vec::from_iter((catalogs().check)(text, template).into_iter().map(|problem| {
+        let severity = if problem.is_error { Severity::Error } else { Severity::Warning };
+        Diagnostic { line: problem.line, ..Diagnostic::new(severity, problem.message, String::new()) }
+    }));
     serde_json::to_string(&problems).expect("problems are made of text and numbers")
-}
-
-fn decoded(bytes: &[u8]) -> Result<String, InputError> {
-    let file = decode::file(bytes).map_err(|_| {
-        InputError::new("language.catalog", "The catalog is not a text file.")
-            .at("messages")
-            .hint("Use the .po file, not the .mo file that is compiled from it.")
-    })?;
-    Ok(file.text.into_owned())
 }

@@ -4,6 +4,7 @@ use std::future::poll_fn;
 use std::pin::pin;
 
 use embedding::options::{Options, WantedLanguage};
+use engine::InputError;
 use messages::Language;
 use presentation::language::takes_catalog;
 
@@ -17,6 +18,7 @@ pub async fn load(host: &Host, options: &Options, written: Option<&str>) -> Lang
         Some(address) => match host.catalog(address).await {
             Ok(text) => {
                 let loaded = ui::loading::languages::load(tag, Some(&text)).await;
+                let loaded = loaded.map_err(|error| with_file_name(error, address));
                 loaded.inspect(|_| ui::loading::languages::warn_of_mistakes(&text))
             }
             Err(error) => Err(error),
@@ -31,6 +33,15 @@ pub async fn load(host: &Host, options: &Options, written: Option<&str>) -> Lang
             ui::loading::languages::load(tag, None).await.unwrap_or_default()
         }
     }
+}
+
+/// Names the catalog in an error about it. The query is left out, because it may hold an access token.
+fn with_file_name(mut error: InputError, address: &str) -> InputError {
+    let path = address.split(['?', '#']).next().unwrap_or_default();
+    if error.code == "language.catalog" && !address.starts_with("data:") {
+        error.message = format!("{}: {}", path.rsplit('/').next().unwrap_or_default(), error.message);
+    }
+    error
 }
 
 /// Runs a future in a language. Other widgets keep theirs while it waits.

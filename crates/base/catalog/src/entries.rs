@@ -5,15 +5,13 @@ use std::collections::BTreeSet;
 use ferrocat_po::{PoFile, PoItem};
 use messages::value_names;
 
-use crate::blocks::{self, Block};
+use crate::lines::{self, Place};
 use crate::plural_rule::PluralRule;
 use crate::problem::Problem;
+use crate::reworded;
 
 /// The size limit of a catalog. A complete catalog needs about a tenth of it.
 pub const BYTES_MAX: usize = 2 * 1024 * 1024;
-
-/// The charsets that a header may name although the scripts have not converted the file. `decode` reads all of them.
-const DECODED_CHARSETS: [&str; 7] = ["UTF-8", "UTF8", "UTF-16", "CHARSET", "ISO-8859-1", "CP1252", "windows-1252"];
 
 /// The usable contents of a PO file.
 pub struct Contents {
@@ -31,6 +29,8 @@ pub struct Contents {
 pub struct Entry {
     /// The same as `Message::key`.
     pub key: String,
+    /// See [`reworded::label`].
+    pub label: String,
     /// The English plural form.
     pub plural: Option<String>,
     /// The translation, with one text for each plural form.
@@ -48,64 +48,43 @@ impl Entry {
     }
 }
 
-/// Parses a file. A mistake in a message is a warning, and that message is not used.
+/// Parses a file. A mistake in a translation is a warning, and that translation is not used.
 ///
 /// # Errors
-/// The header cannot be read, or the text has neither a header nor a message.
+/// The text is too large, or is not valid PO syntax.
 pub fn read(text: &str) -> Result<Contents, Problem> {
     if text.len() > BYTES_MAX {
         return Err(Problem::error(None, format!("A catalog is limited to {}.", units::memory(BYTES_MAX as u64))));
     }
-    let text = decode::pasted(text);
-    let mut blocks = blocks::split(&text);
-    let header = blocks.iter().position(Block::is_header).map(|index| blocks.remove(index));
-    let mut contents = read_header(header.as_ref(), &text)?;
-    let mut keys = BTreeSet::new();
-    let mut first_mistake = None;
-    for block in &blocks {
-        match parse(block) {
-            Ok(file) => file.items.iter().for_each(|item| contents.add(item, block, &mut keys)),
-            Err(mistake) => {
-                contents.skip(mistake.line.unwrap_or(block.line()), &mistake.message);
-                first_mistake.get_or_insert(mistake);
-            }
-        }
-    }
-    // Such a file is probably not a catalog, but for example a server's error page.
-    first_mistake.filter(|_| header.is_none() && contents.entries.is_empty()).map_or(Ok(contents), Err)
-}
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let file = ferrocat_po::parse_po(&text).map_err(|error| {
+        let line = error.position().map(|position| position.line());
+        Problem::error(line, format!("This is not valid PO syntax: {}.", error.message()))
+    })?;
+    lines::check_strings(&text)?;
 
-fn parse(block: &Block) -> Result<PoFile, Problem> {
-    block.mistake().map_or(Ok(()), Err)?;
-    ferrocat_po::parse_po(&block.text).map_err(|error| {
-        Problem::error(Some(block.line()), format!("This is not valid PO syntax: {}.", error.message()))
-    })
+    // The header has a place, but is not an item.
+    let places = lines::places(&text);
+    let places = &places[places.len().saturating_sub(file.items.len())..];
+    let mut contents = read_header(&file, &text);
+    let mut keys = BTreeSet::new();
+    for (item, place) in file.items.iter().zip(places).filter(|(item, _)| !item.obsolete) {
+        contents.add(item, place, &mut keys);
+    }
+    Ok(contents)
 }
 
 /// Returns contents without entries. `text` is the whole file.
-fn read_header(block: Option<&Block>, text: &str) -> Result<Contents, Problem> {
-    let file = block.map(parse).transpose()?.unwrap_or_default();
-    let line_of = |name: &str| text.lines().position(|line| line.contains(name)).map(|index| index + 1);
-
-    // The scripts convert every charset that the platform knows to UTF-8, and then correct this header.
-    let parameter = header(&file, "Content-Type").and_then(|value| value.split_once("charset="));
-    let charset = parameter.and_then(|(_, rest)| rest.split([';', ' ']).next());
-    let is_decoded = |name: &&str| DECODED_CHARSETS.iter().any(|known| known.eq_ignore_ascii_case(name));
-    if let Some(name) = charset.filter(|name| !is_decoded(name) && !text.is_ascii()) {
-        let message = format!("The file cannot be read as {name}. Save it as UTF-8, or use msgconv -t UTF-8.");
-        return Err(Problem::error(line_of("charset="), message));
-    }
-
+fn read_header(file: &PoFile, text: &str) -> Contents {
     // A template has INTEGER where the translator is to fill in the number of forms.
-    let whole = block.map(Block::joined).unwrap_or_default();
-    let has_rule = whole.contains("nplurals=") || header(&file, "Plural-Forms").is_some();
-    let rule = (has_rule && !whole.contains("INTEGER")).then(|| PluralRule::parse(&whole));
-    let mistake = rule.as_ref().and_then(|rule| rule.as_ref().err());
-    let warning = mistake.map(|mistake| format!("{mistake} Translations with plural forms are not used."));
-    let skipped = Vec::from_iter(warning.map(|text| Problem::warning(line_of("Plural-Forms").unwrap_or(1), text)));
-    let rule = rule.and_then(Result::ok);
-    let language = header(&file, "Language").map(|tag| tag.replace('_', "-"));
-    Ok(Contents { language, rule, entries: Vec::new(), problems: Vec::new(), skipped })
+    let rule = header(file, "Plural-Forms").filter(|rule| !rule.contains("INTEGER")).map(PluralRule::parse);
+    let mut skipped = Vec::new();
+    if let Some(Err(mistake)) = &rule {
+        let line = text.lines().position(|line| line.contains("Plural-Forms")).map_or(1, |index| index + 1);
+        skipped.push(Problem::warning(line, format!("{mistake} Translations with plural forms are not used.")));
+    }
+    let language = header(file, "Language").map(|tag| tag.replace('_', "-"));
+    Contents { language, rule: rule.and_then(Result::ok), entries: Vec::new(), problems: Vec::new(), skipped }
 }
 
 fn header<'a>(file: &'a PoFile, name: &str) -> Option<&'a str> {
@@ -115,35 +94,35 @@ fn header<'a>(file: &'a PoFile, name: &str) -> Option<&'a str> {
 
 impl Contents {
     /// `keys` are those of the entries so far.
-    fn add(&mut self, item: &PoItem, block: &Block, keys: &mut BTreeSet<String>) {
+    fn add(&mut self, item: &PoItem, place: &Place, keys: &mut BTreeSet<String>) {
         let context = item.msgctxt.as_ref().map(|context| format!("{context}\u{4}")).unwrap_or_default();
-        // The parser does not see the header, so it pads every plural message to two forms.
-        let written = item.msgstr.iter().enumerate();
-        let written = written.filter(|(index, form)| *index < block.form_count() || !form.is_empty());
+        let line_of_form = |form: usize| place.forms.get(form).copied().unwrap_or(place.id);
         let mut entry = Entry {
             key: context + &item.msgid,
+            label: reworded::label(item.msgctxt.as_deref(), &item.msgid, item.msgid_plural.as_deref()),
             plural: item.msgid_plural.clone(),
-            forms: written.map(|(_, form)| form.to_owned()).collect(),
-            line: block.line(),
+            forms: item.msgstr.iter().map(str::to_owned).collect(),
+            line: place.id,
             is_translated: false,
         };
         if !keys.insert(entry.key.clone()) {
             return self.skip(entry.line, "This message is already in the catalog.");
         }
-        if entry.forms.iter().all(String::is_empty) {
+        if entry.plural.is_none() && place.forms.len() != 1 {
+            self.skip(entry.line, "Expected one msgstr below each msgid.");
+        } else if entry.forms.iter().all(String::is_empty) {
             // A message that has not been translated yet is no mistake.
-        } else if block.is_fuzzy {
+        } else if item.flags.iter().any(|flag| flag == "fuzzy") {
             self.problems.push(Problem::warning(entry.line, "This translation is marked as fuzzy, so it is not used."));
         } else if let Some((form, message)) = wrong_forms(&entry, self.rule.as_ref()) {
-            self.skip(block.line_of_form(form), &message);
+            self.skip(line_of_form(form), &message);
         } else if let Some((form, message)) = wrong_placeholder(&entry) {
             // `msgfmt -c` does not find this mistake, so checking the catalog must fail.
             let message = format!("{message} This translation is not used.");
-            self.skipped.push(Problem::error(Some(block.line_of_form(form)), message));
+            self.skipped.push(Problem::error(Some(line_of_form(form)), message));
         } else {
             entry.is_translated = true;
-            let omission =
-                |name| Problem::warning(block.line_of_form(0), format!("The translation leaves out {{{name}}}."));
+            let omission = |name| Problem::warning(line_of_form(0), format!("The translation leaves out {{{name}}}."));
             self.problems.extend(omitted_value(&entry).map(omission));
         }
         self.entries.push(entry);

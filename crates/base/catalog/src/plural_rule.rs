@@ -36,8 +36,7 @@ pub struct PluralRule {
 }
 
 impl PluralRule {
-    /// Finds a rule such as `nplurals=2; plural=(n != 1);` in a catalog's header. As in gettext, its two parts may be on
-    /// any line, in any order, and with anything between them.
+    /// Parses a header's value such as `nplurals=2; plural=(n != 1);`. As in gettext, its two parts may be in any order.
     pub fn parse(header: &str) -> Result<PluralRule, String> {
         let header = header.replace([' ', '\t'], "");
         let field = |name: &str| header.split_once(name)?.1.split([';', '\n']).next();

@@ -8,7 +8,7 @@ pub struct Problem {
     /// The line number, starting from 1. `None` if the problem concerns the whole file.
     pub line: Option<usize>,
     pub message: String,
-    /// An error prevents the catalog from loading. Other problems are warnings.
+    /// An error fails a check of the catalog. Other problems are warnings.
     pub is_error: bool,
 }
 

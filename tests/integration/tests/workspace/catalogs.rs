@@ -13,7 +13,9 @@ use crate::sources::{self, Source};
 use call::Call;
 
 const TEMPLATE: &str = "static/languages/messages.pot";
-const RELEASED: &str = "static/languages/released.pot";
+const TABLE: &str = "crates/base/catalog/src/reworded.txt";
+/// Starts the template's first line, which shows whether its messages were edited by hand.
+const CHECKSUM: &str = "# Generated from the code. Checksum of the messages: ";
 const HEADER: &str = r#"# The messages of Logarium's widgets. Names in braces are replaced by values, and must not be translated.
 msgid ""
 msgstr ""
@@ -104,12 +106,30 @@ fn template() -> String {
             None => "msgstr \"\"\n".to_owned(),
         };
     }
-    template
+    checksum(&template) + &template
 }
 
+fn checksum(template: &str) -> String {
+    let mut crc = crc32fast::Hasher::new();
+    catalog::labels(template).iter().for_each(|label| crc.update(label.as_bytes()));
+    format!("{CHECKSUM}{:08x}\n", crc.finalize())
+}
+
+/// The committed template is the only record of the messages that catalogs may translate. It is therefore rewritten only
+/// when the table has every message that leaves it.
 #[test]
-fn the_template_lists_every_message() {
+fn the_template_lists_every_message_and_the_table_every_former_one() {
+    let committed = sources::read(TEMPLATE);
+    assert!(
+        committed.starts_with(&checksum(&committed)),
+        "{TEMPLATE} was edited or merged. Restore it (in a merge, from either side), and run this test with UPDATE=1"
+    );
     let template = template();
+    let table = catalog::reworded::table();
+    let gone = &catalog::labels(&committed) - &catalog::labels(&template);
+    let unlisted = gone.iter().filter(|label| !table.contains_key(label.as_str()));
+    let unlisted = Vec::from_iter(unlisted.map(|label| format!("- {label}")));
+    sources::assert_none(&unlisted, &format!("add these reworded or removed messages to {TABLE}"));
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(sources::root().join(TEMPLATE), &template).unwrap();
     }
@@ -119,12 +139,10 @@ fn the_template_lists_every_message() {
 #[test]
 fn the_shipped_catalogs_are_valid_and_complete() {
     let template = sources::read(TEMPLATE);
-    let released = sources::read(RELEASED);
-    let templates = catalog::Templates { current: &template, released: &released };
     let count = |text: &str| text.matches("\nmsgid ").count();
     for file in ["de.po", "es.po", "zh.po"] {
         let text = sources::read(&format!("static/languages/{file}"));
-        let problems = Vec::from_iter(catalog::check(&text, Some(templates)).iter().map(ToString::to_string));
+        let problems = Vec::from_iter(catalog::check(&text, Some(&template)).iter().map(ToString::to_string));
         sources::assert_none(&problems, file);
         assert_eq!(count(&text), count(&template), "{file} lacks messages, so merge the template into it");
         assert!(!text.contains("\"\"\n\n") && !text.ends_with("\"\"\n"), "{file} has an empty translation");
@@ -133,11 +151,22 @@ fn the_shipped_catalogs_are_valid_and_complete() {
 }
 
 #[test]
-fn a_released_message_that_leaves_the_template_is_named_as_reworded() {
-    let released = sources::read(RELEASED);
-    let current = sources::read(TEMPLATE).replace("msgid \"Producer {name}\"", "msgid \"The producer {name}\"");
-    let problems = catalog::check(&released, Some(catalog::Templates { current: &current, released: &released }));
-    let others = problems.iter().filter(|problem| problem.is_error || !problem.message.contains("has reworded"));
-    sources::assert_none(&Vec::from_iter(others.map(ToString::to_string)), RELEASED);
-    assert!(problems.iter().any(|problem| problem.message.contains("\"Producer {name}\", so its translation")));
+fn the_table_leads_from_former_messages_to_current_ones() {
+    let current = catalog::labels(&sources::read(TEMPLATE));
+    let mut mistakes = Vec::new();
+    for (old, successor) in catalog::reworded::table() {
+        if current.contains(old) {
+            mistakes.push(format!("{old}: it is a current message, so delete its lines"));
+        }
+        let Some(successor) = successor else { continue };
+        if !current.contains(successor.label) {
+            mistakes.push(format!("{old}: its successor is not a current message"));
+        }
+        let known = messages::value_names(successor.label);
+        let adapted = successor.adapt(old, old);
+        for name in messages::value_names(&adapted).into_iter().filter(|name| !known.contains(name)) {
+            mistakes.push(format!("{old}: its successor has no value {{{name}}}"));
+        }
+    }
+    sources::assert_none(&mistakes, TABLE);
 }

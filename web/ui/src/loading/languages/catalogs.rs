@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use catalog::{PSEUDO_TAG, Problem, Templates};
+use catalog::{PSEUDO_TAG, Problem};
 use engine::InputError;
 use messages::Language;
 use presentation::language::{
@@ -25,15 +25,15 @@ type Loading = Task<Result<Language, InputError>>;
 /// Entry points to the code that reads catalogs.
 pub struct Catalogs {
     pub(super) load: fn(Option<&str>, Option<&str>) -> Loading,
-    /// Takes a catalog, the current template and the released messages. See [`catalog::check`].
-    pub check: fn(&str, &str, &str) -> Vec<Problem>,
+    /// Takes a catalog and the template. See [`catalog::check`].
+    pub check: fn(&str, &str) -> Vec<Problem>,
     pub(super) warn_of_mistakes: fn(&str),
     pub(super) mark_english: fn(&str) -> Option<Html>,
 }
 
 pub static CATALOGS: Catalogs = Catalogs {
     load: |tag, own| Box::pin(load(tag.map(str::to_owned), own.map(str::to_owned))),
-    check: |text, current, released| catalog::check(text, Some(Templates { current, released })),
+    check: |text, template| catalog::check(text, Some(template)),
     warn_of_mistakes,
     mark_english,
 };
