@@ -4,8 +4,8 @@ import { basename } from "node:path";
 
 import { addHostRules } from "./article_blocks.js";
 import { rstFigures } from "./article_rst.js";
+import { decodeInput } from "./files.js";
 import { readFrontMatter } from "./front_matter.js";
-import { decode } from "./lesson_text.js";
 import { loadMarkdownIt } from "./libraries.js";
 
 /** The language, or a class among attributes in braces. Pandoc ignores the language's case. */
@@ -46,7 +46,7 @@ export function inputName(file) {
  * @param {Buffer} bytes
  */
 export async function readArticle(file, bytes) {
-  const text = decode(bytes).replace(/\r\n?/g, "\n");
+  const text = decodeInput(file, bytes).replace(/\r\n?/g, "\n");
   const frontMatter = await readFrontMatter(text);
   // Blank lines take the place of the front matter, so that line numbers stay the same.
   const source = text.slice(0, frontMatter.length).replace(/[^\n]/g, "") + text.slice(frontMatter.length);

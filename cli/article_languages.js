@@ -4,8 +4,8 @@ import { statSync } from "node:fs";
 
 import { isArticle } from "./article.js";
 import { isRemote, localPath } from "./bundle_files.js";
+import { searchable } from "./files.js";
 import { articleChoices } from "./languages.js";
-import { decode } from "./lesson_text.js";
 
 /**
  * @typedef {import("./languages.js").Choice} Choice
@@ -21,7 +21,7 @@ import { decode } from "./lesson_text.js";
  */
 export async function fileLanguages(file, bytes, given) {
   const written = isArticle(file) ? await articleChoices(file, bytes) : { page: {}, widgets: [] };
-  const lines = decode(bytes).split(/\r\n?|\n/).map((text, index) => ({ text, number: index + 1 }));
+  const lines = searchable(bytes).split(/\r\n?|\n/).map((text, index) => ({ text, number: index + 1 }));
   const candidates = lines.filter(({ text }) => /(language|messages)\s*=/.test(text));
   /** @type {(name: string, value?: string) => number | null} */
   const lineOf = (name, value) => {

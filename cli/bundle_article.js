@@ -10,9 +10,8 @@ import { inlineImage, inlineImageSet, isRemote, localPath } from "./bundle_files
 import { BundleLanguages } from "./bundle_languages.js";
 import { codeText } from "./code_blocks.js";
 import { Failure } from "./errors.js";
-import { readInput } from "./files.js";
+import { decodeInput, readInput } from "./files.js";
 import { widgetChoice } from "./languages.js";
-import { decode } from "./lesson_text.js";
 import { loadParse5 } from "./libraries.js";
 import { printable } from "./problems.js";
 import { checkForPublishing, publishable, readersCopy } from "./publishable.js";
@@ -65,7 +64,7 @@ export async function offlineArticle(file, bytes, shipped, given) {
   if (page.isUnavailable) throw new Failure(`Cannot bundle ${file}: an offline page cannot load its catalog. Use a relative path, or --messages FILE.`);
   const languages = new BundleLanguages(page);
   const [{ frontMatter, fences, html }, parse5] = await Promise.all([readArticle(file, bytes), loadParse5()]);
-  const source = decode(bytes).replace(/\r\n?/g, "\n");
+  const source = decodeInput(file, bytes).replace(/\r\n?/g, "\n");
   const root = parse5.parseFragment(html().replace(SELF_CLOSED, "$1></logarium-widget>"));
   const inliner = new Inliner({ file, source, shipped, checked: fences.map(({ text }) => text), tree: parse5.defaultTreeAdapter, languages, reported });
   for (const node of descendants(root)) await inliner.visit(node);

@@ -6,9 +6,8 @@ import { isArticle } from "./article.js";
 import { isOwnCatalog } from "./catalogs.js";
 import { hasWidgets, reportOfPage } from "./check_page.js";
 import { Failure, explain } from "./errors.js";
-import { readInput } from "./files.js";
+import { readInput, searchable } from "./files.js";
 import { LANGUAGE_OPTIONS, isCatalog, languageOptions } from "./languages.js";
-import { decode } from "./lesson_text.js";
 import { STANDARD_INPUT, expand, folderLister, isPassedOver, readStandardInput, readStart } from "./operands.js";
 import { copyOf, isMarkup, isPage, mayShowWidget, mentionsWidget, skippedWarning } from "./page_files.js";
 import { hasErrors, print, printable, reportOf, success } from "./problems.js";
@@ -102,7 +101,7 @@ export function filesOf(paths, isWanted = isCheckable) {
 
 /** @param {string} file */
 export function isCheckable(file) {
-  const text = () => decode(readStart(file, SEARCHED_BYTES_MAX));
+  const text = () => searchable(readStart(file, SEARCHED_BYTES_MAX));
   const has = (/** @type {RegExp} */ mark) => mark.test(text());
   if (/\.po$/i.test(file)) return isOwnCatalog(file, text);
   return file.endsWith(".logarium") || (isArticle(file) ? has(FENCE) || has(LANGUAGE_TAG) : /\.(toml|json)$/.test(file) && has(LESSON_STEP));
@@ -139,7 +138,7 @@ async function listFiles(paths) {
  * @param {import("./problems.js").Settings} [settings]
  */
 function reportOfFile(file, bytes, settings) {
-  const text = decode(bytes);
+  const text = searchable(bytes);
   // A lesson or figure may have any name and may quote HTML, but only a template has a widget's tag or a figure's class.
   const isTemplate = isMarkup(file, text) && mentionsWidget(text) && !LESSON_STEP.test(text);
   return isPage(file) || isTemplate ? reportOfPage(file, bytes, settings) : reportOf(file, bytes, settings);
@@ -150,10 +149,11 @@ async function read(file) {
   if (file.endsWith("/")) throw new Failure(`Cannot check ${file.slice(0, -1)}: it is a folder without lessons or figures.`);
   if (file !== STANDARD_INPUT) return { name: file, bytes: await readInput(file) };
   const bytes = await readStandardInput();
-  if (/^\s*<(!doctype html|html)\b/i.test(decode(bytes)) && mentionsWidget(decode(bytes))) return { name: "stdin.html", bytes };
-  const opening = FENCE.exec(decode(bytes))?.[0];
-  if (!opening) return { name: /^msgid\s+"/m.test(decode(bytes)) ? "stdin.po" : "stdin", bytes };
-  return { name: opening.startsWith(":: ") && !decode(bytes).includes("{eval-rst}") ? "stdin.rst" : "stdin.md", bytes };
+  const text = searchable(bytes);
+  if (/^\s*<(!doctype html|html)\b/i.test(text) && mentionsWidget(text)) return { name: "stdin.html", bytes };
+  const opening = FENCE.exec(text)?.[0];
+  if (!opening) return { name: /^msgid\s+"/m.test(text) ? "stdin.po" : "stdin", bytes };
+  return { name: opening.startsWith(":: ") && !text.includes("{eval-rst}") ? "stdin.rst" : "stdin.md", bytes };
 }
 
 /**

@@ -7,8 +7,7 @@ import { isArticle, readArticle } from "./article.js";
 import { locatedChoice } from "./article_languages.js";
 import { SHIPPED } from "./bundle_article.js";
 import { PageReader, isComputed } from "./copy_pages.js";
-import { readInput } from "./files.js";
-import { decode } from "./lesson_text.js";
+import { decodeInput, readInput, searchable } from "./files.js";
 import { hasErrors, languageProblems, reportOf } from "./problems.js";
 import { siteFolder } from "./site.js";
 
@@ -32,7 +31,7 @@ const QUOTED_LENGTH_MAX = 60;
  */
 export async function hasWidgets(file) {
   const bytes = await readInput(file);
-  const text = decode(bytes);
+  const text = searchable(bytes);
   if (!/logarium|frame\.html/i.test(text) || BUNDLE_MARK.test(text)) return false;
   const { widgets, unread } = await readPage(file, bytes);
   return widgets.length + unread.length > 0;
@@ -45,7 +44,7 @@ export async function hasWidgets(file) {
  * @returns {Promise<Report>}
  */
 export async function reportOfPage(file, bytes, { page: given = {}, reported = new Set() } = {}) {
-  const text = decode(bytes);
+  const text = decodeInput(file, bytes);
   const reader = await readPage(file, bytes);
 
   // An article's fences and languages have their own check, which also knows the columns.

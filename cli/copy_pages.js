@@ -9,8 +9,7 @@ import { textOf } from "./bundle_article.js";
 import { isRemote, localPath } from "./bundle_files.js";
 import { codeText, figureCode } from "./code_blocks.js";
 import { Failure } from "./errors.js";
-import { readInput } from "./files.js";
-import { decode } from "./lesson_text.js";
+import { decodeInput, readInput, searchable } from "./files.js";
 import { loadParse5 } from "./libraries.js";
 import { isMarkup } from "./page_files.js";
 import { firstLineIn, lineOfText } from "./page_lines.js";
@@ -107,10 +106,11 @@ export class PageReader {
   async readFile(file, bytes) {
     if (this.hasRead(file)) return;
     this.#visited.add(resolve(file));
-    const text = decode(bytes ?? (await readInput(file)));
+    const content = bytes ?? (await readInput(file));
     if (/\.pot?$/i.test(file)) return;
+    if (/\.[cm]?[jt]sx?$/i.test(file)) return this.#readScript(file, searchable(content));
+    const text = decodeInput(file, content);
     if (/\.ipynb$/i.test(file)) return this.#readNotebook(file, text);
-    if (/\.[cm]?[jt]sx?$/i.test(file)) return this.#readScript(file, text);
     if (!isMarkup(file, text)) return void this.widgets.push({ page: file, attributes: attributeOfFile(file, text) });
     await this.#readFrames(file, text, true);
     return isArticle(file) ? this.#readMarkdown(file, text) : this.#readHtml(file, text, true);
@@ -226,7 +226,7 @@ export class PageReader {
     // Many pages may load the same large script.
     if (!file || this.#searchedScripts.has(file)) return;
     this.#searchedScripts.add(file);
-    const text = decode(await readInput(file));
+    const text = searchable(await readInput(file));
     if (/logarium|\blesson\b/i.test(text)) this.#readScript(file, text);
   }
 
@@ -304,7 +304,7 @@ export class PageReader {
       const message = `The file "${withoutQuery(address)}" of a widget was not found.`;
       return this.#skip(page, { message, line, isMissing: base === page && isRelative(address) }, " Add a local copy of it to --for.");
     }
-    const content = attributeOfFile(file, decode(await readInput(file)));
+    const content = attributeOfFile(file, decodeInput(file, await readInput(file)));
     this.widgets.push({ ...widget, source: file, attributes: { ...attributes, ...content } });
   }
 

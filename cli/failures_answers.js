@@ -1,16 +1,14 @@
 // `logarium failures --init` and `--exclude`: writes `logarium.toml`, and says what was left out.
 // @ts-check
-import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 
-import { Failure, UsageError } from "./errors.js";
-import { writeOutput } from "./files.js";
+import { UsageError } from "./errors.js";
+import { decodeInput, writeOutput } from "./files.js";
 import { counted, printable } from "./problems.js";
 
 /** @typedef {import("../web/logarium.js").FailureReport} Report */
 
 const LISTED_MAX = 3;
-const UTF16_MARKS = ["fffe", "feff"];
 
 /**
  * The file that `--init` writes.
@@ -30,10 +28,7 @@ export function answersPath(paths) {
  */
 export async function writeAnswers(path, { answers = "", questions }, print) {
   const bytes = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
-  // Such a file was read in a guessed encoding, so writing it back could garble its comments.
-  const isGuessed = !isUtf8(bytes) && !UTF16_MARKS.includes(bytes.toString("hex", 0, 2));
-  if (isGuessed) throw new Failure(`${path} was not changed, because it is not valid UTF-8. Save it as UTF-8, and run --init again.`);
-  const before = bytes.toString();
+  const before = decodeInput(path, bytes);
   const after = before.includes("\r") ? answers.replaceAll("\n", "\r\n") : answers;
   if (after !== before) await writeOutput(path, after, () => {});
   const outcome = after === before ? `${path} is up to date.` : `Wrote ${path}.`;

@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 
 import { isArticle } from "./article.js";
+import { searchable } from "./files.js";
 import { readStart } from "./operands.js";
 
 /** How much of a file is searched if its type is not known. It may be a video. */
@@ -33,8 +34,7 @@ export const mentionsWidget = (text) => WIDGET_MARK.test(text);
  */
 export function mayShowWidget(file) {
   if (NEVER_SHOWN.test(file)) return false;
-  // The file is not decoded, because it may be a picture. Without its zero bytes, UTF-16 reads as ASCII.
-  return mentionsWidget(readStart(file, SEARCHED_BYTES_MAX).toString("latin1").replaceAll("\0", ""));
+  return mentionsWidget(searchable(readStart(file, SEARCHED_BYTES_MAX)));
 }
 
 /**

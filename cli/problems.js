@@ -5,9 +5,8 @@ import { resolve } from "node:path";
 import { inputName, isArticle, readArticle } from "./article.js";
 import { fileLanguages } from "./article_languages.js";
 import { Failure, errorCode, explain } from "./errors.js";
-import { readInput } from "./files.js";
+import { readInput, searchable } from "./files.js";
 import { figureLanguage, isCatalog, loadLanguage, wanted } from "./languages.js";
-import { decode } from "./lesson_text.js";
 import { loadApi } from "./site.js";
 
 /**
@@ -164,7 +163,7 @@ async function tryLanguage(choice) {
  * @returns {Promise<Report>}
  */
 async function checkText(file, input, { own, page, isLenient }) {
-  const written = figureLanguage(typeof input === "string" ? input : decode(input));
+  const written = figureLanguage(typeof input === "string" ? input : searchable(input));
   const { tag: language, problem } = await tryLanguage(wanted(own, written?.tag, page));
   const api = await loadApi();
   try {

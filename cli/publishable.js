@@ -4,7 +4,8 @@ import { basename } from "node:path";
 
 import { releasedText } from "../web/article/released_ids.js";
 import { Failure } from "./errors.js";
-import { decode, withoutValues } from "./lesson_text.js";
+import { decodeInput } from "./files.js";
+import { withoutValues } from "./lesson_text.js";
 import { checkFile, errorsIn, hasErrors } from "./problems.js";
 import { loadApi } from "./site.js";
 
@@ -37,8 +38,8 @@ export async function checkForPublishing(file, bytes, settings) {
  */
 export async function publishable(file, bytes, settings) {
   const report = await checkForPublishing(file, bytes, settings);
-  const source = decode(bytes);
-  if (await isFigure(bytes)) {
+  const source = decodeInput(file, bytes);
+  if (await isFigure(source)) {
     return { attribute: "figure", text: await readersCopy("figure", source), released: releasedText(source, true), title: null };
   }
   const text = await withoutUnknownValues(file, await readersCopy("lesson-text", source), report);
@@ -54,11 +55,11 @@ export async function readersCopy(attribute, value) {
   return (await loadApi()).readersCopy(attribute, value);
 }
 
-/** @param {Buffer} bytes */
-async function isFigure(bytes) {
+/** @param {string} text */
+async function isFigure(text) {
   const api = await loadApi();
   try {
-    return Boolean(api.compileFigure(decode(bytes)));
+    return Boolean(api.compileFigure(text));
   } catch (error) {
     return error instanceof Error && "code" in error && error.code === "figure.sketch";
   }

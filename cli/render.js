@@ -7,10 +7,9 @@ import process from "node:process";
 import { inputName, isArticle, readArticle } from "./article.js";
 import { fileLanguages } from "./article_languages.js";
 import { Failure, UsageError, explain } from "./errors.js";
-import { outputPath, readInput, writeOutput } from "./files.js";
+import { outputPath, readInput, searchable, writeOutput } from "./files.js";
 import { ourFaces, withFonts } from "./font_files.js";
 import { LANGUAGE_OPTIONS, figureLanguage, languageOptions, loadLanguage, wanted } from "./languages.js";
-import { decode } from "./lesson_text.js";
 import { refuseForeignFiles, stamped } from "./picture_stamp.js";
 import { rasterizer, warnOfMissing } from "./png.js";
 import { checkFile, counted, errorsIn, hasErrors, printWarnings, printable } from "./problems.js";
@@ -86,7 +85,7 @@ Such a numbered file is replaced only if render wrote it and you have not change
     const pictures = [];
     try {
       for (const [index, input] of inputs.entries()) {
-        const written = figureLanguage(typeof input === "string" ? input : decode(input));
+        const written = figureLanguage(typeof input === "string" ? input : searchable(input));
         pictures.push(draw(input, names[index], (await loadLanguage(wanted(own, written?.tag, page))).tag));
       }
     } catch (error) {

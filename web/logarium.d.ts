@@ -144,7 +144,7 @@ export function importScenario(input: string | Uint8Array): { scenario: Scenario
  */
 export function findFailures(scenario: Scenario | string, options?: FailureOptions): FailureReport;
 
-/** Explains the rebalances and failed transactions in client and broker logs. Bytes may be gzip or UTF-16. */
+/** Explains the rebalances and failed transactions in client and broker logs. Bytes may be gzip, or UTF-16 with a byte order mark. */
 export function explainLogs(files: { name: string; text: string | Uint8Array }[]): LogReport;
 
 /** `explainLogs` for streams. It keeps only the lines that it knows. */

@@ -8,9 +8,9 @@
 pub mod api;
 pub mod element;
 pub mod js;
+mod key_charset;
 pub mod pages;
 mod split;
-mod text_decoder;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -27,9 +27,12 @@ test("a config file is previewed before it is built, and a scenario file simply 
   await openScript(page);
   await expectInScript(page, /transactional.id"? ?= ?"?shop-0/);
 
-  await openFile(page, file("windows-1252.toml"));
-  await expect(page.getByText("it was read as Windows-1252")).toBeVisible();
-  await expectInScript(page, /Zürich/);
+  const scenario = 'name = "Zürich"\n[[topic]]\nname = "towns"';
+  await openFile(page, { name: "old.toml", mimeType: "text/plain", buffer: Buffer.from(scenario, "latin1") });
+  await expect(page.getByText("old.toml: Line 1 is not valid UTF-8.")).toBeVisible();
+  await expectInScript(page, /shop-0/);
+  await openFile(page, { name: "marked.toml", mimeType: "text/plain", buffer: Buffer.from(`\ufeff${scenario}`, "utf16le") });
+  await expectInScript(page, /towns/);
 });
 
 test("files that are opened together or added later combine into one setup", async ({ page }) => {

@@ -7,7 +7,6 @@ import { pathToFileURL } from "node:url";
 export const name = "bundle";
 
 export async function run({ browser, project, lesson, logarium, write, read, test }) {
-  const installed = (file) => import(pathToFileURL(join(project, "node_modules/logarium", file)));
 
   await test("the page plays from a file without a request, and the lesson's text stays text", async () => {
     const title = "</title></script><!-- $& Zürich #1";
@@ -62,17 +61,21 @@ export async function run({ browser, project, lesson, logarium, write, read, tes
     assert.ok(read("unknown.html").includes("plugin.salt") && !read("unknown.html").includes("hunter2"));
   });
 
-  await test("every way of saving a file gives the same text", async () => {
-    const { decode } = await installed("cli/lesson_text.js");
-    const { readersCopy } = await installed("cli/publishable.js");
+  await test("a byte order mark chooses the encoding, and any other file must be UTF-8", () => {
+    const figure = "keys Zürich\r\n";
     const utf16 = (text) => Buffer.from(text, "utf16le");
-    const files = [
-      Buffer.from("\uFEFFa = 'Zü €'\r\n"),
-      utf16("\uFEFFa = 'Zü €'\r\n"),
-      utf16("a = 'Zü €'\n").swap16(),
-      Buffer.from("a = 'Z\xfc \x80'\r", "latin1"),
-    ];
-    for (const bytes of files) assert.equal(await readersCopy("lesson-text", decode(bytes)), "a = 'Zü €'\n");
+    for (const [name, text] of [["saved.logarium", figure], ["saved.md", `\`\`\`logarium\r\n${figure}\`\`\`\r\n`]]) {
+      for (const bytes of [Buffer.from(`\uFEFF${text}`), utf16(`\uFEFF${text}`), utf16(`\uFEFF${text}`).swap16()]) {
+        write(name, bytes);
+        assert.equal(logarium("bundle", name, "-o", "saved.html").status, 0);
+        assert.match(read("saved.html"), /keys Zürich/);
+      }
+      for (const [bytes, cause] of [[Buffer.from(text, "latin1"), "not valid UTF-8"], [utf16(text.replace("ü", "u")), "without a byte order mark"]]) {
+        write(name, bytes);
+        const { status, stderr } = logarium("bundle", name, "-o", "saved.html");
+        assert.ok(status === 1 && stderr.includes(name) && stderr.includes(cause), stderr);
+      }
+    }
   });
 
   await test("no bundle and no picture holds a comment", () => {

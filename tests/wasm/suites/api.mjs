@@ -119,6 +119,9 @@ export async function run(t) {
     // With five bytes in a line, the pieces in which the file is read end inside a character.
     assert.deepEqual(read("\x93\x8c\x8b\x9e\n".repeat(40_000), "shift_jis"), ["東京"]);
     assert.deepEqual(read("\xef\xbb\xbfJos\xc3\xa9", "windows-1251"), ["José"]);
+    for (const marked of ["\xff\xfeJ\0\xe9\0\r\0\n\0", "\xfe\xff\0J\0\xe9"]) assert.deepEqual(read(marked, "windows-1251"), ["Jé"]);
+    assert.deepEqual(read("J\0\xe9\0", "utf-16le"), ["Jé"]);
+    refuse(() => read("J\0\xe9\0"), "keys.unreadable");
     refuse(() => read("\x93\x8c\x8b", "shift_jis"), "keys.encoding", "options.encoding", "The file is not valid shift_jis");
     refuse(() => read(ivan, "cyrilic"), "options.encoding");
     refuse(() => read(ivan, 1251), "options.encoding");

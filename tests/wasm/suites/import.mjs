@@ -27,7 +27,7 @@ export async function run(t) {
     for (const file of readdirSync(FOLDER)) {
       const imported = importScenario(bytes(file));
       assert.doesNotMatch(JSON.stringify(imported), /PLACEHOLDER/, file);
-      const text = bytes(file).toString("latin1");
+      const text = bytes(file).toString();
       assert.equal(/secret/i.test(imported.notes.join()), text.includes("PLACEHOLDER"), file);
       const utf16 = Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le");
       for (const input of [text, utf16]) assert.deepEqual(importScenario(input).scenario, imported.scenario, file);
@@ -36,8 +36,6 @@ export async function run(t) {
   });
 
   await t.test("scenario files are read as people write them", () => {
-    assert.match(JSON.stringify(running("windows-1252.toml").snapshot().topics), /Zürich/);
-    assert.match(importScenario(bytes("windows-1252.toml")).notes[0], /Windows-1252.*line 19/);
     assert.deepEqual(running("number-in-configs.toml").snapshot().producers[0].configs, { "enable.idempotence": "true", "linger.ms": "5" });
     assert.equal(running("decimal-duration.toml").traceHash(), running("comments.json").traceHash());
   });
@@ -52,6 +50,8 @@ export async function run(t) {
       ["", "import.empty", /empty/],
       ["Dear team,", "import.unreadable", /Line 1/],
       [Uint8Array.of(80, 75, 3, 4, 0, 0), "file.not_text", /binary/],
+      [Buffer.from("acks=1\n# Zürich", "latin1"), "file.not_text", /Line 2 is not valid UTF-8/],
+      [Buffer.from("acks=1", "utf16le"), "file.not_text", /without a byte order mark/],
       [new Uint8Array(5 << 20), "file.too_large", /limit/],
       ['name = "x"\n[[topic]]\nname = "t"\nreplication_factor = 2', "scenario.topic_refused", /line 2/],
       [null, "input.invalid", /string or a Uint8Array/],

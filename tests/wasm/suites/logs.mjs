@@ -44,6 +44,22 @@ export async function run({ dist, test }) {
     assert.throws(() => reader.svg(), { code: "logs.freed" });
   });
 
+  await test("a byte order mark chooses UTF-16, also inside gzip and in chunks of any size", () => {
+    const files = logsOf("slow-java36-eager");
+    const marked = (text) => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le");
+    for (const save of [marked, (text) => marked(text).swap16(), (text) => gzipSync(marked(text))]) {
+      const reader = new LogReader();
+      for (const file of files) {
+        const bytes = save(file.text);
+        reader.beginFile(file.name);
+        reader.push(bytes.subarray(0, 1));
+        for (let start = 1; start < bytes.length; start += 501) reader.push(bytes.subarray(start, start + 501));
+      }
+      assert.deepEqual(reader.finish(), explainLogs(files));
+      reader.free();
+    }
+  });
+
   await test("a character stays whole where a long text is split", () => {
     const start = "\n[Consumer clientId=";
     for (const gap of [1, 2, 3, 4]) {

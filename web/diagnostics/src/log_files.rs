@@ -6,6 +6,7 @@ use std::cell::RefCell;
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
 use ui::router::{AddressBar, Location, Route};
+use ui::text_decoder::{self, TextDecoder};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, ClipboardEvent, Element, Event, File};
@@ -50,13 +51,21 @@ impl LogFile {
     }
 }
 
+/// Returns a lossy decoder for a log that starts with a byte order mark of UTF-16.
+pub fn utf16_decoder(start: &[u8]) -> Option<client_logs::Decoder> {
+    let decoder = TextDecoder::lossy(text_decoder::marked_utf16(start)?)?;
+    Some(Box::new(move |piece| decoder.decode(piece).unwrap_or_default()))
+}
+
 /// Whether any file is a log. A gzip file counts as a log, because no other accepted input is compressed.
 pub async fn include_logs(files: &[LogFile]) -> bool {
     for file in files.iter().take(SAMPLED_FILES_MAX) {
-        let mut start = file.bytes(0.0, SAMPLE_BYTES).await.unwrap_or_default();
-        // If the file is ASCII text encoded as UTF-16, removing the zero bytes turns it into UTF-8.
-        start.retain(|byte| *byte != 0);
-        if start.starts_with(&GZIP_MAGIC) || client_logs::looks_like_logs(&String::from_utf8_lossy(&start)) {
+        let start = file.bytes(0.0, SAMPLE_BYTES).await.unwrap_or_default();
+        let text = match utf16_decoder(&start) {
+            Some(mut decode) => decode(Some(&start)),
+            None => String::from_utf8_lossy(&start).into_owned(),
+        };
+        if start.starts_with(&GZIP_MAGIC) || client_logs::looks_like_logs(&text) {
             return true;
         }
     }

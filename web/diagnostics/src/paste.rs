@@ -6,7 +6,7 @@ use engine::scenario::Brokers;
 use engine::{InputError, Scenario};
 use figure::script::Script;
 use gloo_timers::callback::Interval;
-use import::file::{self, FileText};
+use import::file;
 use import::{Pasted, Report, Skipped};
 use ui::dropped;
 use ui::frame_loop::time_slice;
@@ -41,7 +41,7 @@ pub type Accept = Callback<(Scenario, Report), Result<(), InputError>>;
 pub struct PasteDialogProps {
     pub is_open: bool,
     /// The last file that was opened, which replaces the text.
-    pub file: Option<Rc<FileText>>,
+    pub file: Option<Rc<String>>,
     /// Replaces the current scenario.
     pub on_build: Accept,
     /// Replaces it and starts the failure search.
@@ -61,11 +61,11 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
     let PasteDialogProps { is_open, file, on_build, on_search, on_add, onclose, .. } = props;
     let dialog = use_node_ref();
     use_effect_with((dialog.clone(), *is_open), |(dialog, is_open)| show(dialog.cast(), *is_open));
-    let input = use_state(Rc::<FileText>::default);
+    let input = use_state(Rc::<String>::default);
     let problem = use_state_eq(|| None::<String>);
     let oninput = {
         let (input, problem) = (input.setter(), problem.setter());
-        Callback::from(move |next: Rc<FileText>| {
+        Callback::from(move |next: Rc<String>| {
             input.set(next);
             problem.set(None);
         })
@@ -77,8 +77,8 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
     }
     let pasted = use_reading(&input);
     // The text may hold secrets, so only the scenario that is built from it is stored.
-    let used = use_state(Rc::<FileText>::default);
-    use_unload_warning(!input.text.trim().is_empty() && !Rc::ptr_eq(&input, &used));
+    let used = use_state(Rc::<String>::default);
+    use_unload_warning(!input.trim().is_empty() && !Rc::ptr_eq(&input, &used));
     let using = |accept: &Accept| {
         let (text, used) = (Rc::clone(&input), used.setter());
         let (accept, pasted, problem, onclose) = (accept.clone(), pasted.clone(), problem.setter(), onclose.clone());
@@ -99,18 +99,18 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
     html! {
         <dialog class="help paste" aria-labelledby="paste-title" ref={dialog} onclose={onclose.reform(|_: Event| ())} onkeydown={keep_keys}>
             <h2 id="paste-title">{ "Paste tool output or configs" }</h2>
-            { text_box(ACCEPTED, &input.text, oninput.reform(|text| Rc::new(FileText { text, note: None }))) }
+            { text_box(ACCEPTED, &input, oninput.reform(Rc::new)) }
             <AddFiles input={Rc::clone(&input)} onchange={oninput} />
             <div id="paste-found" role="status">
                 { logs_offer(&input) }
-                if input.text.trim().is_empty() {
+                if input.trim().is_empty() {
                     <p>{ "The text stays in this browser. Passwords and keys are removed." }</p>
                 } else if let Some(offer) = script_offer(props, &input, used.setter()) {
                     { offer }
                 } else if let Some(pasted) = &pasted {
                     { understood(pasted) }
                 } else {
-                    <label>{ format!("Reading {}… ", count(input.text.lines().count(), "line")) }<progress /></label>
+                    <label>{ format!("Reading {}… ", count(input.lines().count(), "line")) }<progress /></label>
                 }
             </div>
             if let Some(problem) = &*problem { <p class="field-error" role="alert">{ problem }</p> }
@@ -126,8 +126,8 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
     }
 }
 
-fn script_offer(props: &PasteDialogProps, input: &Rc<FileText>, used: UseStateSetter<Rc<FileText>>) -> Option<Html> {
-    let (script, props, input) = (embedding::draft::script_in(&input.text)?, props.clone(), Rc::clone(input));
+fn script_offer(props: &PasteDialogProps, input: &Rc<String>, used: UseStateSetter<Rc<String>>) -> Option<Html> {
+    let (script, props, input) = (embedding::draft::script_in(input)?, props.clone(), Rc::clone(input));
     let onclick = move |_| {
         used.set(Rc::clone(&input));
         props.onclose.emit(());
@@ -136,24 +136,24 @@ fn script_offer(props: &PasteDialogProps, input: &Rc<FileText>, used: UseStateSe
     Some(html! { <p><button type="button" class="button primary" {onclick}>{ "Open this script" }</button></p> })
 }
 
-fn logs_offer(input: &Rc<FileText>) -> Html {
-    if !client_logs::looks_like_logs(&input.text) {
+fn logs_offer(input: &Rc<String>) -> Html {
+    if !client_logs::looks_like_logs(input) {
         return Html::default();
     }
     let input = Rc::clone(input);
-    log_files::offer(move || LogFile::of_paste(&input.text))
+    log_files::offer(move || LogFile::of_paste(&input))
 }
 
 #[derive(PartialEq, Properties)]
 struct AddFilesProps {
-    input: Rc<FileText>,
-    onchange: Callback<Rc<FileText>>,
+    input: Rc<String>,
+    onchange: Callback<Rc<String>>,
 }
 
 /// Appends files to the text, as it is when they have been read.
 #[component]
 fn AddFiles(props: &AddFilesProps) -> Html {
-    let current = yew::use_mut_ref(Rc::<FileText>::default);
+    let current = yew::use_mut_ref(Rc::<String>::default);
     current.replace(Rc::clone(&props.input));
     let problem = use_state_eq(|| None::<String>);
     let handles = (current, props.onchange.clone(), problem.setter());
@@ -165,10 +165,10 @@ fn AddFiles(props: &AddFilesProps) -> Html {
         spawn_local(async move {
             let added = text_files::read_all(&chosen).await;
             problem.set(added.as_ref().err().map(ToString::to_string));
-            if let Ok(FileText { text, note }) = added {
+            if let Ok(text) = added {
                 let before = Rc::clone(&current.borrow());
-                let text = if before.text.is_empty() { text } else { format!("{}\n{text}", before.text) };
-                onchange.emit(Rc::new(FileText { text, note: note.or(before.note.clone()) }));
+                let text = if before.is_empty() { text } else { format!("{before}\n{text}") };
+                onchange.emit(Rc::new(text));
             }
         });
     };
@@ -195,10 +195,11 @@ fn show(dialog: Option<HtmlDialogElement>, is_open: bool) {
 
 /// What was understood of the text; `None` while a large text is being read.
 #[hook]
-fn use_reading(input: &Rc<FileText>) -> Option<Rc<Pasted>> {
-    let is_small = input.text.len() <= INSTANT_BYTES_MAX;
-    let instant = use_memo(is_small.then(|| Rc::clone(input)), |input| input.as_deref().map(file::read).map(Rc::new));
-    let delayed = use_state(|| None::<(Rc<FileText>, Rc<Pasted>)>);
+fn use_reading(input: &Rc<String>) -> Option<Rc<Pasted>> {
+    let is_small = input.len() <= INSTANT_BYTES_MAX;
+    let instant =
+        use_memo(is_small.then(|| Rc::clone(input)), |input| input.as_ref().map(|text| Rc::new(file::read(text))));
+    let delayed = use_state(|| None::<(Rc<String>, Rc<Pasted>)>);
     let current = delayed.as_ref().filter(|(read, _)| read == input).map(|(_, pasted)| Rc::clone(pasted));
     let setter = delayed.setter();
     use_effect_with((!is_small && current.is_none()).then(|| Rc::clone(input)), move |unread| {

@@ -6,7 +6,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 use super::error;
-use crate::text_decoder;
+use crate::key_charset;
 
 /// The file is copied in pieces of this size, because the module's memory never shrinks.
 const PIECE_BYTES: usize = 64 << 10;
@@ -42,7 +42,7 @@ pub fn read_keys(file: &js_sys::Uint8Array, encoding: Option<String>) -> Result<
 }
 
 fn charset(label: &str) -> Result<Box<dyn Charset>, InputError> {
-    text_decoder::charset(label).ok_or_else(|| {
+    key_charset::named(label).ok_or_else(|| {
         InputError::new(ENCODING_PATH, format!("There is no encoding \"{label}\"."))
             .at(ENCODING_PATH)
             .hint("Use a label that `TextDecoder` accepts, such as \"windows-1251\" or \"shift_jis\".")
@@ -59,7 +59,7 @@ fn refusal(error: &keylab::InputError) -> InputError {
 }
 
 fn parse(file: &js_sys::Uint8Array, charset: Option<Box<dyn Charset>>) -> Result<Parsed, keylab::InputError> {
-    let mut parser = Parser::new(ParseOptions::default()).in_charset(charset);
+    let mut parser = Parser::new(ParseOptions::default()).in_charset(key_charset::marked_or(charset));
     for start in (0..file.length()).step_by(PIECE_BYTES) {
         parser.feed(&file.subarray(start, start.saturating_add(PIECE_BYTES as u32)).to_vec())?;
     }

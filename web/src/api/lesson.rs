@@ -4,12 +4,14 @@ use engine::{InputError, Time};
 use player::figures::Still;
 use player::{Film, Opening};
 use slices::at_once;
+use ui::text_decoder::in_utf8;
 use wasm_bindgen::JsValue;
 
 use super::{catalog, error, figures, language, picture};
 
 /// The report, as JSON. `tag` replaces the language of a figure.
 pub fn check_lesson(name: &str, bytes: &[u8], tag: Option<String>) -> String {
+    let bytes = &in_utf8(bytes);
     let report = match player::figures::text_of(name, bytes) {
         Some(text) => serde_json::to_string(&language::check_figure(&text, tag.as_deref())),
         None => serde_json::to_string(&player::check_lesson(name, bytes, &catalog::scenario)),
@@ -25,6 +27,7 @@ pub fn render_lesson(
     at_ms: Option<f64>,
     options: &str,
 ) -> Result<String, JsValue> {
+    let bytes = &in_utf8(bytes);
     if let Some(text) = figure_text(name, bytes, step.is_some())? {
         return figures::render(&text, at_ms.map(time), options);
     }
@@ -48,6 +51,7 @@ pub fn render_gif(
     let (at, refuse) = (at_ms.map(time), |error: InputError| error::to_js(&error));
     let options = picture::Options::read(options).map_err(refuse)?;
     let (width, height) = (options.width().map_err(refuse)?, options.height().map_err(refuse)?);
+    let bytes = &in_utf8(bytes);
     let text = figure_text(name, bytes, step.is_some())?;
     let _language = options.language(text.as_deref()).map_err(refuse)?.enter();
     let film = if let Some(text) = text {

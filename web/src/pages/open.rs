@@ -108,8 +108,10 @@ async fn read(file: &File) -> Result<Content, FileError> {
         let error = InputError::new("file.unreadable", "The browser cannot read this file.");
         FileError::new(&name, error.hint("If it has changed since you opened it, choose it again."))
     })?;
-    let bytes = js_sys::Uint8Array::new(&buffer).to_vec();
-    if let Some(script) = draft::script_in(&String::from_utf8_lossy(&bytes)) {
+    let saved = js_sys::Uint8Array::new(&buffer).to_vec();
+    let bytes = ui::text_decoder::in_utf8(&saved);
+    let text = course::text_file::decode(&bytes).map_err(|error| FileError::new(&name, error))?;
+    if let Some(script) = draft::script_in(&text) {
         return Ok(Content::Scenario(draft::script_link(&script).to_string(), Vec::new()));
     }
     let (own, start) = opening::own(&name, &bytes).await?;

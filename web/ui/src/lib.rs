@@ -28,6 +28,7 @@ pub mod share;
 pub mod statistics;
 pub mod store;
 pub mod tables;
+pub mod text_decoder;
 pub mod theme;
 pub mod unsaved;
 pub mod warnings;

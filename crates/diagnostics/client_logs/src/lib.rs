@@ -9,5 +9,5 @@ mod read;
 mod sniff;
 
 pub use explain::explain;
-pub use read::{Reader, read};
+pub use read::{ChooseDecoder, Decoder, Reader, read};
 pub use sniff::looks_like_logs;

@@ -12,6 +12,7 @@ mod envelope;
 mod file;
 mod json;
 mod libraries;
+mod lines;
 mod merge;
 mod patterns;
 mod sources;
@@ -23,25 +24,37 @@ mod unpack;
 mod values;
 
 use self::file::{OpenFile, ReadFile, Usage};
+pub use self::lines::{ChooseDecoder, Decoder};
 use crate::limits::{TooLarge, check_size};
 use crate::observation::Logs;
 
 const NAMED_FILES_MAX: usize = 3;
 
 /// Reads files one after another, in chunks of any size. If a file exceeds a limit, only that file is dropped.
-#[derive(Default)]
 pub struct Reader {
+    choose_decoder: ChooseDecoder,
     files: Vec<ReadFile>,
     open: Option<OpenFile>,
 }
 
+impl Default for Reader {
+    /// Returns a reader that takes every file for UTF-8.
+    fn default() -> Reader {
+        Reader::new(|_| None)
+    }
+}
+
 impl Reader {
+    pub fn new(choose_decoder: ChooseDecoder) -> Reader {
+        Reader { choose_decoder, files: Vec::new(), open: None }
+    }
+
     /// Ends the open file, and opens the next.
     pub fn begin_file(&mut self, name: &str) -> Result<(), TooLarge> {
         self.end_file()?;
         check_size(self.files.len() + 1, 0)?;
         let used = self.files.iter().map(|file| file.usage).fold(Usage::default(), Usage::plus);
-        self.open = Some(OpenFile::new(name, used));
+        self.open = Some(OpenFile::new(name, used, self.choose_decoder));
         Ok(())
     }
 

@@ -5,7 +5,6 @@
 use std::rc::Rc;
 
 use course::scenario_file::{FILE_BYTES_MAX, with_line};
-use decode::Encoding;
 use engine::{InputError, Simulation};
 
 use crate::formats::is_valid_scenario;
@@ -15,15 +14,6 @@ use crate::{Options, Pasted, Reading, Report, code, paths, reading, scenario_lin
 /// The source in the report of a scenario file.
 pub const SCENARIO_FILE: &str = "A scenario";
 
-/// The text of a file.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct FileText {
-    /// Without a byte order mark, and with `\n` for every line end.
-    pub text: String,
-    /// Says so if the encoding is a guess.
-    pub note: Option<String>,
-}
-
 /// Refuses a file that is too large to read.
 pub fn check_size(bytes: usize) -> Result<(), InputError> {
     let message = || format!("The file has {bytes} bytes, but the limit is {FILE_BYTES_MAX}.");
@@ -31,14 +21,9 @@ pub fn check_size(bytes: usize) -> Result<(), InputError> {
 }
 
 /// Decodes a file.
-pub fn decode(bytes: &[u8]) -> Result<FileText, InputError> {
+pub fn decode(bytes: &[u8]) -> Result<String, InputError> {
     check_size(bytes.len())?;
-    let decoded = decode::file(bytes).map_err(|error| InputError::new("file.not_text", error.to_string()))?;
-    let note = (decoded.encoding == Encoding::Windows1252).then(|| {
-        let line = 1 + decoded.text.lines().take_while(|line| line.is_ascii()).count();
-        format!("The file is not UTF-8, so it was read as Windows-1252. Check the characters in line {line}.")
-    });
-    Ok(FileText { text: decoded.text.into_owned(), note })
+    Ok(course::text_file::decode(bytes)?.into_owned())
 }
 
 /// Whether a text is meant as one scenario file. Code, Terraform and Strimzi's JSON have a `name` too.
@@ -57,36 +42,27 @@ fn without_heading(text: &str) -> &str {
 }
 
 /// Reads a text of any kind. A scenario in the result is one that the engine accepts.
-pub fn read(input: &FileText) -> Pasted {
-    read_with(input, &Options::default())
+pub fn read(text: &str) -> Pasted {
+    read_with(text, &Options::default())
 }
 
 /// [`read`] with options.
-pub fn read_with(input: &FileText, options: &Options) -> Pasted {
-    let pasted = match is_scenario(&input.text) {
-        true => scenario_file(&input.text),
-        false => reading::read_with(&input.text, options.clone()),
-    };
-    with_note(pasted, input)
+pub fn read_with(text: &str, options: &Options) -> Pasted {
+    if is_scenario(text) { scenario_file(text) } else { reading::read_with(text, options.clone()) }
 }
 
 /// [`read`] in slices. Call the function until it returns the result, each time with a test for whether it may go on.
-pub fn read_in_slices(input: Rc<FileText>) -> impl FnMut(&dyn Fn() -> bool) -> Option<Pasted> {
-    read_in_slices_with(input, Options::default())
+pub fn read_in_slices(text: Rc<String>) -> impl FnMut(&dyn Fn() -> bool) -> Option<Pasted> {
+    read_in_slices_with(text, Options::default())
 }
 
 /// [`read_in_slices`] with options.
-pub fn read_in_slices_with(input: Rc<FileText>, options: Options) -> impl FnMut(&dyn Fn() -> bool) -> Option<Pasted> {
-    let mut reading = (!is_scenario(&input.text)).then(|| Reading::with(input.text.clone(), options));
+pub fn read_in_slices_with(text: Rc<String>, options: Options) -> impl FnMut(&dyn Fn() -> bool) -> Option<Pasted> {
+    let mut reading = (!is_scenario(&text)).then(|| Reading::with(String::clone(&text), options));
     move |has_time| match &mut reading {
-        Some(reading) => reading.advance(has_time).map(|pasted| with_note(pasted, &input)),
-        None => Some(read(&input)),
+        Some(reading) => reading.advance(has_time),
+        None => Some(read(&text)),
     }
-}
-
-fn with_note(mut pasted: Pasted, input: &FileText) -> Pasted {
-    pasted.report.notes.extend(input.note.clone());
-    pasted
 }
 
 fn scenario_file(text: &str) -> Pasted {

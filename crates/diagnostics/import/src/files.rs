@@ -1,6 +1,5 @@
 //! A list of the user's files. They are joined into one text only for the parsers and for `selectFiles`.
 
-use crate::file::FileText;
 use crate::formats::is_valid_scenario;
 use crate::paths;
 use crate::patterns::{EXCLUDED, Pattern, UNMATCHED};
@@ -10,8 +9,6 @@ use crate::sections::{self, Arrival};
 #[derive(Clone, Debug, Default)]
 pub struct Files {
     entries: Vec<Entry>,
-    /// Notes about files whose character encoding was guessed.
-    notes: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -24,9 +21,9 @@ struct Entry {
 
 impl Files {
     /// Splits a joined text into files at its `==> name <==` headings.
-    pub fn split(joined: FileText) -> Files {
-        let mut files = Files { notes: Vec::from_iter(joined.note), ..Files::default() };
-        files.push_text("", Arrival::Named, &joined.text);
+    pub fn split(joined: &str) -> Files {
+        let mut files = Files::default();
+        files.push_text("", Arrival::Named, joined);
         files
     }
 
@@ -44,16 +41,15 @@ impl Files {
     }
 
     /// Creates the list from files that the user selected. The order of `chosen` does not matter.
-    pub fn named(mut chosen: Vec<(String, FileText)>) -> Files {
+    pub fn named(mut chosen: Vec<(String, String)>) -> Files {
         chosen.sort_by(|(one, _), (other, _)| one.cmp(other));
         let mut files = Files::default();
-        chosen.into_iter().for_each(|(name, file)| files.push(&name, Arrival::Named, file));
+        chosen.into_iter().for_each(|(name, text)| files.push(&name, Arrival::Named, text));
         files
     }
 
-    pub(crate) fn push(&mut self, name: &str, arrival: Arrival, file: FileText) {
-        self.notes.extend(file.note.map(|note| format!("{name}: {note}")));
-        self.push_text(name, arrival, &(file.text + "\n"));
+    pub(crate) fn push(&mut self, name: &str, arrival: Arrival, text: String) {
+        self.push_text(name, arrival, &(text + "\n"));
     }
 
     /// Adds a text as a file. Each heading in the text starts another file.
@@ -84,8 +80,6 @@ impl Files {
         self.entries.extend(added.entries);
         // Sort by name, so that the result does not depend on the order in which the files were added.
         self.entries.sort_by(|one, other| one.name.cmp(&other.name));
-        self.notes.retain(|note| !added.notes.contains(note));
-        self.notes.extend(added.notes);
         replaced
     }
 
@@ -117,10 +111,9 @@ impl Files {
     }
 
     /// Joins the files into one text for [`crate::file::read`]. Skipped and unreadable files also have a heading.
-    pub fn joined(&self) -> FileText {
+    pub fn joined(&self) -> String {
         let heading =
             |entry: &Entry| if entry.name.is_empty() { String::new() } else { entry.arrival.heading(&entry.name) };
-        let text = self.entries.iter().map(|entry| heading(entry) + &entry.text).collect();
-        FileText { text, note: (!self.notes.is_empty()).then(|| self.notes.join(" ")) }
+        self.entries.iter().map(|entry| heading(entry) + &entry.text).collect()
     }
 }

@@ -86,7 +86,7 @@ impl Reading {
 }
 
 async fn read_all(text: &str, options: Options) -> Pasted {
-    let text = decode::pasted(text);
+    let text = course::text_file::with_line_feeds(text);
     if let Err(error) = check_size(&text) {
         return Pasted { scenario: Err(error), report: Report::default() };
     }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use engine::InputError;
 use source_code::{Effects, Language, Outline, SourceFile, Surface, Targets, manifests};
 
-use crate::file::{self, FileText};
+use crate::file;
 use crate::files::Files;
 use crate::formats::is_valid_scenario;
 use crate::origins::Side;
@@ -58,10 +58,10 @@ pub struct Selection {
     suspects: Suspects,
     /// Why `logarium.toml` cannot be used.
     answers_error: Option<InputError>,
-    files: BTreeMap<String, (Arrival, FileText)>,
+    files: BTreeMap<String, (Arrival, String)>,
     skipped: BTreeMap<String, &'static str>,
     /// Source files without clients. Such a file is kept only if it affects a file that contains a client.
-    bystanders: BTreeMap<String, FileText>,
+    bystanders: BTreeMap<String, String>,
     /// The texts of files that do not mention Kafka. They may still define a name that a client uses.
     dropped: BTreeMap<String, String>,
     dropped_bytes: usize,
@@ -158,38 +158,45 @@ impl Selection {
     /// Adds a file that `wants` has accepted. The file is kept only if it is related to Kafka.
     pub fn add(&mut self, path: &str, bytes: &[u8]) {
         let path = normalized(path);
-        let decoded = file::decode(&bytes[..bytes.len().min(TEXT_BYTES_MAX)]);
+        let start = &bytes[..bytes.len().min(TEXT_BYTES_MAX)];
+        // A file that cannot be read is only searched, to decide whether the user must be told about it.
+        let searchable = || String::from_utf8_lossy(start).replace('\0', "");
+        let decoded = file::decode(start);
         if let Treatment::Probed(skip) = self.treatment(&path) {
-            return self.suspects.add(skip, path, &decoded.unwrap_or_default().text);
+            return self.suspects.add(skip, path, &decoded.unwrap_or_else(|_| searchable()));
         }
         self.searched_bytes += bytes.len();
         match decoded {
             _ if answers_folder(&path).is_some() => self.add_answers(&path, decoded),
-            Ok(file) if is_ignore_file(&path) => self.rules.add(&path, &file.text),
+            Ok(file) if is_ignore_file(&path) => self.rules.add(&path, &file),
             Ok(file) if manifests::is_manifest(&path) => {
-                if bytes.len() <= FILE_BYTES_MAX && !manifests::versions(&path, &file.text).is_empty() {
-                    self.keep(path, Arrival::Found, without_headings(file));
+                if bytes.len() <= FILE_BYTES_MAX && !manifests::versions(&path, &file).is_empty() {
+                    self.keep(path, Arrival::Found, without_headings(&file));
                 }
             }
-            Ok(file) if !is_relevant(&path, &file.text) => {
+            Ok(file) if !is_relevant(&path, &file) => {
                 if is_config_or_code(&path)
                     && bytes.len() <= DROPPED_FILE_BYTES_MAX
                     && self.dropped_bytes < DROPPED_BYTES_MAX
                 {
                     self.dropped_bytes += bytes.len();
-                    self.dropped.insert(path.clone(), without_headings(file.clone()).text);
+                    self.dropped.insert(path.clone(), without_headings(&file));
                 }
                 if Language::of_file(&path).is_some() && bytes.len() <= FILE_BYTES_MAX {
                     self.bystanders.insert(path, file);
                 }
             }
-            Ok(file) if bytes.len() > FILE_BYTES_MAX => {
-                self.keep_unread(path, "The file is larger than 1 MiB.", &file.text)
+            Ok(file) if bytes.len() > FILE_BYTES_MAX => self.keep_unread(path, "The file is larger than 1 MiB.", &file),
+            Ok(file) => self.keep(path, Arrival::Found, without_headings(&file)),
+            // Git does not decode its patterns, so a comment in another encoding does not affect them.
+            Err(_) if is_ignore_file(&path) => self.rules.add(&path, &searchable()),
+            Err(error) if manifests::is_manifest(&path) => {
+                if !manifests::versions(&path, &searchable()).is_empty() {
+                    let sides = vec![Side::Producer, Side::Consumer];
+                    self.keep(path, Arrival::Unread { sides, cause: error.message }, String::new());
+                }
             }
-            Ok(file) => self.keep(path, Arrival::Found, without_headings(file)),
-            Err(_) if is_config_or_code(&path) => {
-                self.keep_unread(path, "This is not a text file.", &String::from_utf8_lossy(bytes));
-            }
+            Err(error) if is_config_or_code(&path) => self.keep_unread(path, &error.message, &searchable()),
             Err(_) => {}
         }
     }
@@ -218,10 +225,10 @@ impl Selection {
         }
     }
 
-    fn add_answers(&mut self, path: &str, decoded: Result<FileText, InputError>) {
+    fn add_answers(&mut self, path: &str, decoded: Result<String, InputError>) {
         match decoded {
             Ok(file) => {
-                self.scope.read(answers_folder(path).unwrap_or_default(), &file.text);
+                self.scope.read(answers_folder(path).unwrap_or_default(), &file);
                 self.keep(path.to_string(), Arrival::Found, file);
             }
             Err(error) => {
@@ -240,19 +247,19 @@ impl Selection {
         } else if path.ends_with('/') && is_read || is_config_or_code(&path) {
             let sides = vec![Side::Producer, Side::Cluster, Side::Consumer];
             let cause = format!("It cannot be opened: {}.", cause.trim_end_matches('.'));
-            self.keep(path, Arrival::Unread { sides, cause }, FileText::default());
+            self.keep(path, Arrival::Unread { sides, cause }, String::new());
         }
     }
 
     fn keep_unread(&mut self, path: String, cause: &str, text: &str) {
         let sides = clues::of_file(&path, &text.lines().collect::<Vec<_>>());
         if !sides.is_empty() {
-            self.keep(path, Arrival::Unread { sides, cause: cause.to_string() }, FileText::default());
+            self.keep(path, Arrival::Unread { sides, cause: cause.to_string() }, String::new());
         }
     }
 
     /// Stores a file under a unique path. Browsers omit the folders of selected files, so names may be duplicated.
-    fn keep(&mut self, mut path: String, arrival: Arrival, file: FileText) {
+    fn keep(&mut self, mut path: String, arrival: Arrival, file: String) {
         match self.files.get(&path) {
             Some((Arrival::Named, known)) if arrival == Arrival::Named && *known != file => {
                 path = format!("{}/{path}", self.files.len() + 1);
@@ -260,14 +267,14 @@ impl Selection {
             Some(_) if arrival != Arrival::Named => return,
             _ => {}
         }
-        self.kept_bytes += file.text.len();
+        self.kept_bytes += file.len();
         self.files.insert(path, (arrival, file));
     }
 
     /// Returns the files with code that passes consumed records to another thread.
     fn hand_off_paths(&self) -> BTreeSet<String> {
-        let kept = self.files.iter().map(|(path, (_, file))| (path, &file.text));
-        let all = Vec::from_iter(kept.chain(self.bystanders.iter().map(|(path, file)| (path, &file.text))));
+        let kept = self.files.iter().map(|(path, (_, text))| (path, text));
+        let all = Vec::from_iter(kept.chain(&self.bystanders));
         let outlines = Vec::from_iter(all.iter().map(|(path, text)| Outline::new(path, text)));
         let mut found = BTreeSet::new();
         for (index, (name, text)) in all.iter().enumerate().take(self.files.len()) {
@@ -286,18 +293,18 @@ impl Selection {
         }
         let hand_offs = self.hand_off_paths();
         let code = self.files.iter().filter(|(path, _)| Language::of_file(path).is_some());
-        let surfaces = Vec::from_iter(code.map(|(path, (_, file))| Surface::of(path, &file.text)));
+        let surfaces = Vec::from_iter(code.map(|(path, (_, file))| Surface::of(path, &file)));
         let mut known = Effects::default();
         let targets = Targets::of(&surfaces);
-        let is_affecting = |(path, file): &(String, FileText)| {
-            let effects = targets.may_be_affected_by(path, &file.text).then(|| Effects::of(path, &file.text));
+        let is_affecting = |(path, file): &(String, String)| {
+            let effects = targets.may_be_affected_by(path, &file).then(|| Effects::of(path, &file));
             let affects = |effects| surfaces.iter().any(|surface| known.gather(&effects, surface));
             effects.is_some_and(affects) || hand_offs.contains(path)
         };
-        let affecting: BTreeMap<String, FileText>;
+        let affecting: BTreeMap<String, String>;
         (affecting, self.bystanders) = std::mem::take(&mut self.bystanders).into_iter().partition(is_affecting);
         for (path, file) in affecting {
-            self.keep(path, Arrival::Found, without_headings(file));
+            self.keep(path, Arrival::Found, without_headings(&file));
         }
     }
 
@@ -308,16 +315,12 @@ impl Selection {
         }
         let mut dropped = std::mem::take(&mut self.dropped);
         dropped.retain(|path, _| !self.files.contains_key(path));
-        let kept = Vec::from_iter(self.files.iter().map(|(path, (_, file))| (path.as_str(), file.text.as_str())));
+        let kept = Vec::from_iter(self.files.iter().map(|(path, (_, file))| (path.as_str(), file.as_str())));
         let mut watched = fingerprints::watched(&kept, &dropped);
         watched.sort_by_key(|(_, text)| text.len());
         for (path, text) in watched.into_iter().take(SKIPPED_MAX) {
             if self.kept_bytes < WATCHED_BYTES_MAX {
-                self.keep(
-                    path.clone(),
-                    Arrival::Skipped(WATCHED.to_owned()),
-                    FileText { text: text.clone(), note: None },
-                );
+                self.keep(path.clone(), Arrival::Skipped(WATCHED.to_owned()), text.clone());
             }
         }
         self.keep_users(&dropped);
@@ -328,22 +331,22 @@ impl Selection {
         // `dropped` has the code in other languages, and `bystanders` has the larger files.
         let bystanders = std::mem::take(&mut self.bystanders);
         let mut texts = BTreeMap::from_iter(dropped.iter().map(|(path, text)| (path.as_str(), text.as_str())));
-        texts.extend(bystanders.iter().map(|(path, file)| (path.as_str(), file.text.as_str())));
-        texts.extend(self.files.iter().map(|(path, (_, file))| (path.as_str(), file.text.as_str())));
+        texts.extend(bystanders.iter().map(|(path, file)| (path.as_str(), file.as_str())));
+        texts.extend(self.files.iter().map(|(path, (_, file))| (path.as_str(), file.as_str())));
         let sources =
             Vec::from_iter(texts.iter().map(|(path, text)| (*path, *text)).filter(|(path, _)| paths::is_code(path)));
         let missing = poll_loops::needed(&sources).into_iter().filter(|path| !self.files.contains_key(*path));
-        let with_text = |path: &str| (path.to_owned(), FileText { text: texts[path].to_owned(), note: None });
+        let with_text = |path: &str| (path.to_owned(), texts[path].to_owned());
         let users = Vec::from_iter(missing.take(USERS_MAX).map(with_text));
 
         // These files must never be the reason why the importer refuses the text as too large.
-        let count_lines = |file: &FileText| file.text.lines().count() + 2;
+        let count_lines = |file: &str| file.lines().count() + 2;
         let mut lines = self.skipped.len() * 2 + self.files.values().map(|(_, file)| count_lines(file)).sum::<usize>();
         for (path, file) in users {
             let length = count_lines(&file);
             if self.kept_bytes < 2 * WATCHED_BYTES_MAX && lines + length < LINES_MAX {
                 lines += length;
-                self.keep(path, Arrival::Skipped(USES_CONSUMER.to_owned()), without_headings(file));
+                self.keep(path, Arrival::Skipped(USES_CONSUMER.to_owned()), without_headings(&file));
             }
         }
     }
@@ -367,9 +370,9 @@ impl Selection {
     pub fn finish(mut self) -> Result<Files, InputError> {
         self.answers_error.take().map_or(Ok(()), Err)?;
         self.keep_bystanders();
-        let read = self.files.values().map(|(_, file)| file.text.as_str());
+        let read = self.files.values().map(|(_, file)| file.as_str());
         for (path, arrival) in std::mem::take(&mut self.suspects).finish(read) {
-            self.keep(path, arrival, FileText::default());
+            self.keep(path, arrival, String::new());
         }
         if let Some((limit, what)) = self.excess() {
             let message = format!("There are more than {limit} {what}, which is the limit.");
@@ -393,7 +396,7 @@ impl Selection {
         self.keep_watched();
         self.skipped.extend(self.scope.unmatched().map(|pattern| (format!("\"{pattern}\""), UNMATCHED)));
         for (path, cause) in self.skipped {
-            self.files.entry(path).or_insert((Arrival::Skipped(cause.to_string()), FileText::default()));
+            self.files.entry(path).or_insert((Arrival::Skipped(cause.to_string()), String::new()));
         }
         let mut files = Files::default();
         self.files.into_iter().for_each(|(path, (arrival, file))| files.push(&path, arrival, file));
@@ -403,9 +406,9 @@ impl Selection {
     /// Adds an empty `logarium.toml` if there is none, because the check makes paths relative to that file.
     fn mark_folder(&mut self) {
         let has_answers = self.files.keys().any(|path| answers_folder(path).is_some());
-        let is_scenario = self.files.len() == 1 && self.files.values().all(|(_, file)| is_valid_scenario(&file.text));
+        let is_scenario = self.files.len() == 1 && self.files.values().all(|(_, file)| is_valid_scenario(&file));
         if let Some(root) = self.first_root.take().filter(|_| !has_answers && !is_scenario) {
-            self.keep(root + ANSWERS_FILE, Arrival::Found, FileText::default());
+            self.keep(root + ANSWERS_FILE, Arrival::Found, String::new());
         }
     }
 }
@@ -463,7 +466,7 @@ fn is_relevant(path: &str, text: &str) -> bool {
 }
 
 /// Clears lines such as `==> name <==`, which would be mistaken for the start of another file.
-fn without_headings(file: FileText) -> FileText {
-    let lines = file.text.lines().map(|line| if sections::heading(line).is_some() { "" } else { line });
-    FileText { text: lines.collect::<Vec<_>>().join("\n"), ..file }
+fn without_headings(text: &str) -> String {
+    let lines = text.lines().map(|line| if sections::heading(line).is_some() { "" } else { line });
+    lines.collect::<Vec<_>>().join("\n")
 }

@@ -19,7 +19,6 @@ use std::ops::Range;
 
 use engine::InputError;
 use import::Files;
-use import::file::FileText;
 use import::repository::{self, Pattern};
 
 use crate::names::{COMMIT, COMMIT_STYLE, OFFSET_STORE};
@@ -88,7 +87,7 @@ impl Answers {
 
     pub fn parse(text: &str) -> Result<Answers, InputError> {
         import::file::check_size(text.len())?;
-        parse::file(&decode::pasted(text))
+        parse::file(&course::text_file::with_line_feeds(text))
     }
 
     /// Removes the answers file from `all` and parses it. A folder without that file results in empty answers.
@@ -139,7 +138,7 @@ impl Answers {
     }
 
     /// Joins the files into one text, omitting the files that the answers exclude.
-    pub fn leave_out(&self, files: Files) -> FileText {
+    pub fn leave_out(&self, files: Files) -> String {
         files.excluding(&self.folder, &self.excluded).joined()
     }
 

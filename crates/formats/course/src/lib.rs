@@ -35,6 +35,7 @@ pub mod settings;
 pub mod slider;
 pub mod stored;
 pub mod template;
+pub mod text_file;
 mod traced;
 mod tree;
 mod typography;

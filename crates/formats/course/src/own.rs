@@ -82,7 +82,7 @@ impl OwnLesson {
     }
 
     fn parse(name: &str, bytes: &[u8], compile: Option<FigureCompiler>) -> Result<OwnLesson, FileError> {
-        let (source, guess) = Source::decode(name, bytes)?;
+        let source = Source::decode(name, bytes)?;
         let mut tree = read::any_tree(source.text()).map_err(|refused| source.syntax_error(&refused))?;
         let mut dropped = Dropped::default();
         scrub(&mut tree, Unknown::Keep, &mut dropped);
@@ -95,7 +95,7 @@ impl OwnLesson {
         } else {
             read_scenario(&source, tree)?
         };
-        let notices = dropped.notice().into_iter().chain(terminal_secret(&lesson)).chain(guess).collect();
+        let notices = dropped.notice().into_iter().chain(terminal_secret(&lesson)).collect();
         lesson.is_own = true;
         // The topics of shipped scenarios are not known here.
         let is_inline = |name: &&str| scenario.as_ref().is_some_and(|inline| inline.name == *name);

@@ -72,9 +72,9 @@ pub fn is_scenario(text: &str) -> bool {
     })
 }
 
-/// Decodes a text, and empties the Markdown fences around one that was copied from a page.
+/// Normalizes the line ends, and empties the Markdown fences around one that was copied from a page.
 pub(crate) fn clean(text: &str) -> String {
-    let text = decode::pasted(text);
+    let text = crate::text_file::with_line_feeds(text);
     let is_fenced = text.trim_start().starts_with("```");
     let lines = text.split('\n').map(|line| if is_fenced && line.trim_start().starts_with("```") { "" } else { line });
     lines.collect::<Vec<_>>().join("\n")

@@ -4,7 +4,7 @@ use keylab::Diagnosis;
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     for path in std::env::args().skip(1) {
-        let records = slices::at_once(Diagnosis::read(&std::fs::read(path)?, None))?;
+        let records = slices::at_once(Diagnosis::read(&std::fs::read(path)?, Box::new(|_| None)))?;
         let diagnosis = slices::at_once(Diagnosis::of(&records, ""))?;
         println!("{}. {}", diagnosis.title, diagnosis.summary);
         for line in diagnosis.remedies.iter().flat_map(|remedy| &remedy.lines) {

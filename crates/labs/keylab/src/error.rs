@@ -16,14 +16,14 @@ pub struct InvalidLine {
 /// Why reading stopped.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum InputError {
-    /// The text encoding is not supported.
-    #[error("{0}")]
-    NotText(#[from] decode::NotText),
+    /// The file is full of NUL bytes or other control characters.
+    #[error("this is a binary file, or UTF-16 without a byte order mark; save the keys as UTF-8 text")]
+    NotText,
     /// The file is not UTF-8 and does not say what it is, so the user must choose a charset.
     #[error("line {} is not valid UTF-8, so the file's encoding is unknown", .0.number)]
     NotUtf8(InvalidLine),
-    /// The file is not valid in the charset that the user has chosen.
-    #[error("the file is not valid {0}; choose another encoding")]
+    /// The file is not valid in the charset that the user has chosen, or that its byte order mark names.
+    #[error("the file is not valid {0}; choose another encoding, or export the keys again")]
     NotInCharset(String),
     /// The file has the byte order mark of UTF-8, and invalid bytes after it.
     #[error("the file is marked as UTF-8, but line {line} is not valid UTF-8; export the keys again")]
@@ -81,7 +81,7 @@ impl InputError {
     pub fn code(&self) -> &'static str {
         match self {
             Self::NotUtf8(_) | Self::NotInCharset(_) => "keys.encoding",
-            Self::NotText(_)
+            Self::NotText
             | Self::DamagedUtf8 { .. }
             | Self::Unsupported(_)
             | Self::Workbook(_)

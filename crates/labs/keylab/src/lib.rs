@@ -48,7 +48,7 @@ pub use export::{Export, ExportOptions};
 pub use identify::{Candidate, ConfigLine, Diagnosis, Example, Remedy, Verdict, Writer, identify};
 pub use keys::Keys;
 pub use plan::{Place, Plan, PlanError};
-pub use read::{Charset, Column, Format, Header, Layout, ParseOptions, Parsed, Parser, PreviewRow};
+pub use read::{Charset, ChooseCharset, Column, Format, Header, Layout, ParseOptions, Parsed, Parser, PreviewRow};
 pub use report::{Load, Overlap, Report, Share};
 pub use samples::{SampleError, Samples};
 pub use selection::{Filter, Order, select};

@@ -44,8 +44,8 @@ pub use self::options::{Column, Format, Header, ParseOptions};
 use self::rows::{Split, Splitter};
 use self::sheet::Output;
 use self::stored::StoredCell;
-pub use self::text::Charset;
 use self::text::TextFile;
+pub use self::text::{Charset, ChooseCharset};
 use self::workbook::Workbook;
 use crate::{InputError, Keys, Samples, SkippedLines, limits};
 
@@ -106,8 +106,8 @@ impl Parsed {
 /// A streaming parser. Feed it chunks, then finish it.
 pub struct Parser {
     source: Source,
-    /// The user's choice, until the start of the file shows whether it applies.
-    charset: Option<Box<dyn Charset>>,
+    /// It is called when the start of the file shows that the file is text.
+    charset: Option<ChooseCharset>,
     text: TextReader,
     bytes_read: u64,
 }
@@ -135,10 +135,10 @@ impl Parser {
         Self { source: Source::Unknown(Vec::new()), charset: None, text, bytes_read: 0 }
     }
 
-    /// Reads a text file in this charset instead of UTF-8, unless it has a byte order mark.
+    /// Reads a text file in the charset that `choose` returns, instead of UTF-8.
     #[must_use]
-    pub fn in_charset(self, charset: Option<Box<dyn Charset>>) -> Self {
-        Self { charset, ..self }
+    pub fn in_charset(self, choose: ChooseCharset) -> Self {
+        Self { charset: Some(choose), ..self }
     }
 
     /// A parser for records that each have a key and a partition.
@@ -181,7 +181,11 @@ impl Parser {
         if start.starts_with(binary::ZIP) {
             self.source = Source::Zip(start);
         } else {
-            let mut file = TextFile::new(&start, self.charset.take());
+            let charset = self.charset.take().and_then(|choose| choose(&start));
+            if charset.is_none() {
+                binary::check_unmarked_utf16(&start)?;
+            }
+            let mut file = TextFile::new(charset);
             file.feed(&start, &mut self.text.pending, 1)?;
             self.source = Source::Text(file);
         }

@@ -46,7 +46,7 @@ fn start(sessions: &mut Vec<Option<Session>>, request: &str) -> Result<usize, In
         sessions.push(None);
         sessions.len() - 1
     });
-    sessions[index] = Some(Session::Reading(Box::default()));
+    sessions[index] = Some(Session::Reading(Box::new(Reader::new(crate::log_files::utf16_decoder))));
     Ok(index)
 }
 

@@ -95,7 +95,7 @@ fn read(text: &str, request: &Request, find_scenario: FindScenario) -> Result<(S
 
 /// Answers that are `given` replace those among the files.
 fn read_files(text: &str, given: Option<Answers>, request: &Request) -> Result<(Setup, Answers), InputError> {
-    let mut files = import::Files::split(file::decode(text.as_bytes())?);
+    let mut files = import::Files::split(&file::decode(text.as_bytes())?);
     let found = Answers::take(&mut files)?;
     let answers = given.map(|it| it.in_folder(found.as_ref().map_or("", Answers::folder))).or(found);
     let (has_answers, answers) = (answers.is_some(), answers.unwrap_or_default());

@@ -14,7 +14,7 @@ pub fn import_scenario(bytes: &[u8]) -> Result<String, JsValue> {
 }
 
 fn import_json(bytes: &[u8]) -> Result<String, InputError> {
-    let pasted = file::read(&file::decode(bytes)?);
+    let pasted = file::read(&file::decode(&ui::text_decoder::in_utf8(bytes))?);
     let (scenario, notes) = (pasted.scenario?, pasted.report.all_notes());
     if scenario.seed.max(scenario.cluster.placement.unwrap_or(0)) > SAFE_INTEGER_MAX {
         let message = format!(

@@ -23,7 +23,7 @@ pub fn select_files(paths: &Array, exclude: &Array, list: &Function, read: &Func
             selection.add_named(&path, &bytes(read, &path)?);
         }
     }
-    selection.finish().map(|files| files.joined().text).map_err(|error| js_error::to_js(&error))
+    selection.finish().map(|files| files.joined()).map_err(|error| js_error::to_js(&error))
 }
 
 fn walk(mut open: Vec<String>, list: &Function, read: &Function, selection: &mut Selection) {
@@ -51,5 +51,5 @@ fn entries(list: &Function, folder: &str) -> Result<Vec<String>, JsValue> {
 fn bytes(read: &Function, path: &str) -> Result<Vec<u8>, JsValue> {
     let limit = BYTES_READ_MAX as u32;
     let bytes: Uint8Array = read.call2(&JsValue::NULL, &path.into(), &limit.into())?.unchecked_into();
-    Ok(bytes.subarray(0, limit).to_vec())
+    Ok(ui::text_decoder::in_utf8(&bytes.subarray(0, limit).to_vec()).into_owned())
 }

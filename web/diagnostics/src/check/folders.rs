@@ -68,7 +68,8 @@ impl Chosen {
             false => call_with_callbacks(&self.handle, "file").await?,
         };
         let start: Blob = call(&file, "slice", &[0.into(), (BYTES_READ_MAX as f64).into()])?.unchecked_into();
-        Ok(Uint8Array::new(&JsFuture::from(start.array_buffer()).await?).to_vec())
+        let bytes = Uint8Array::new(&JsFuture::from(start.array_buffer()).await?).to_vec();
+        Ok(ui::text_decoder::in_utf8(&bytes).into_owned())
     }
 }
 

@@ -28,10 +28,15 @@ pub fn total_bytes(files: &[LogFile]) -> u64 {
 
 /// The files that were already read. They are cached because a browser cannot read a file again after the file has
 /// changed.
-#[derive(Default)]
 pub struct Cache {
     reader: Reader,
     files: Vec<LogFile>,
+}
+
+impl Default for Cache {
+    fn default() -> Cache {
+        Cache { reader: Reader::new(crate::log_files::utf16_decoder), files: Vec::new() }
+    }
 }
 
 impl Cache {

@@ -5,7 +5,7 @@ use web_sys::{File, HtmlElement};
 use yew::{Callback, Html, NodeRef, Properties, component, hook, html, use_effect_with, use_node_ref};
 
 use super::lab::Source;
-use crate::text_decoder;
+use crate::key_charset;
 
 /// An encoding that the user can choose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ pub struct ChooserProps {
 pub fn EncodingChooser(ChooserProps { file, line, put }: &ChooserProps) -> Html {
     let heading = use_focus();
     let row = |encoding: Encoding| {
-        let preview = text_decoder::charset(encoding.label)?.decode(&line.sample)?;
+        let preview = key_charset::named(encoding.label)?.decode(&line.sample)?;
         let source = Source::File(file.clone(), Some(encoding));
         Some(html! {
             <li key={encoding.label}>

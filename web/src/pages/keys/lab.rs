@@ -7,12 +7,12 @@ use std::cell::{Cell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 
-use keylab::{Charset, Filter, InvalidLine, Order, ParseOptions, Parsed, Plan, Progress, Report, Settings};
+use keylab::{ChooseCharset, Filter, InvalidLine, Order, ParseOptions, Parsed, Plan, Progress, Report, Settings};
 use yew::{AttrValue, Callback};
 
 use super::charsets::Encoding;
 use super::job;
-use crate::text_decoder;
+use crate::key_charset;
 
 /// A value that is equal only to itself, so that Yew never compares a million keys.
 #[derive(Debug)]
@@ -56,10 +56,13 @@ pub enum Source {
 }
 
 impl Source {
-    /// A new decoder for the chosen encoding.
-    pub fn charset(&self) -> Option<Box<dyn Charset>> {
-        let Source::File(_, Some(encoding)) = self else { return None };
-        text_decoder::charset(encoding.label)
+    /// Chooses the decoder for this input.
+    pub fn charset(&self) -> ChooseCharset {
+        let chosen = match self {
+            Source::File(_, Some(encoding)) => key_charset::named(encoding.label),
+            _ => None,
+        };
+        key_charset::marked_or(chosen)
     }
 }
 

@@ -47,14 +47,14 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
         }
         let Some(file) = files.pop() else { return };
         let text = read(&file).await;
-        if let Some(script) = text.as_ref().ok().and_then(|text| script_in(&text.text)) {
+        if let Some(script) = text.as_ref().ok().and_then(|text| script_in(text)) {
             return playground.report(playground.open(Opening::of_script(script)));
         }
         match text {
             Err(error) => playground.report(Err(error)),
-            Ok(text) if text.text.trim().is_empty() => playground.say(Err(format!("{} is empty.", file.name()))),
-            Ok(text) if course::own::is_lesson(&text.text) => ui::dropped::open(file),
-            Ok(text) if !is_scenario(&text.text) => {
+            Ok(text) if text.trim().is_empty() => playground.say(Err(format!("{} is empty.", file.name()))),
+            Ok(text) if course::own::is_lesson(&text) => ui::dropped::open(file),
+            Ok(text) if !is_scenario(&text) => {
                 sheets.dispatch(SheetAction::Paste(import::Files::named(vec![(file.name(), text)]).joined()))
             }
             Ok(text) => {
@@ -63,7 +63,7 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
                     .and_then(|scenario| playground.open(Opening { notices: report.notes, ..Opening::new(scenario) }))
                 {
                     Ok(()) => playground.say(Ok(format!("Opened {}.", file.name()))),
-                    Err(error) => sheets.dispatch(SheetAction::Draft(Some(text.text.into()), Some(error))),
+                    Err(error) => sheets.dispatch(SheetAction::Draft(Some(text.into()), Some(error))),
                 }
             }
         }

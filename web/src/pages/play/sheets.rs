@@ -6,7 +6,6 @@ use diagnostics::failure_search::imports;
 use diagnostics::paste::PasteDialog;
 use engine::{InputError, Scenario};
 use import::Report;
-use import::file::FileText;
 use playground::{Change, Entity, Opening, Provenance};
 use ui::dialog::Dialog;
 use ui::unsaved::use_unload_warning;
@@ -42,7 +41,7 @@ pub struct SheetState {
     pub draft: Option<AttrValue>,
     /// Why it was refused.
     pub draft_error: Option<InputError>,
-    file: Option<Rc<FileText>>,
+    file: Option<Rc<String>>,
 }
 
 impl SheetState {
@@ -61,7 +60,7 @@ pub enum SheetAction {
     /// Show scenario text, or the scenario's own, with an error.
     Draft(Option<AttrValue>, Option<InputError>),
     /// Show a file in the paste dialog.
-    Paste(FileText),
+    Paste(String),
 }
 
 impl Reducible for SheetState {

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 /// Returns the file's text if the file is a figure, judging by its content or its `.logarium` extension.
 pub fn text_of(name: &str, bytes: &[u8]) -> Option<String> {
-    let text = decode::file(bytes).ok()?.text;
+    let text = course::text_file::decode(bytes).ok()?;
     (name.ends_with(".logarium") || figure::is_figure(&text)).then(|| text.into_owned())
 }
 

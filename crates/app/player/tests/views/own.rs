@@ -59,12 +59,7 @@ fn every_way_of_saving_gives_the_same_lesson() {
     let text = text.replace("belong to another partition.\"", "move.\"\"\"");
     let read = |bytes: &[u8]| OwnLesson::read("mine.toml", bytes).map(|own| (own.lesson, own.scenario)).unwrap();
     let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
-    let saved = [
-        windows.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        windows.into_bytes(),
-        text.chars().map(|letter| letter as u8).collect(),
-        format!("\n{text}").replace('\n', "\n      ").into_bytes(),
-    ];
+    let saved = [windows.into_bytes(), format!("\n{text}").replace('\n', "\n      ").into_bytes()];
     for bytes in saved {
         assert_eq!(read(&bytes), read(text.as_bytes()));
     }
@@ -106,9 +101,10 @@ fn what_is_no_lesson_is_named() {
     let endless = "title = 't'\n[scenario]\ntopic = [{ name = 'a' }]\n\
                    producer = [{ name = 'p', workload = { topic = 'a', every = '1 ms' } }]\n\
                    [[step]]\ncaption = ''\naction.run_to = '3 h'";
-    let cases: [(&[u8], &str); 6] = [
+    let cases: [(&[u8], &str); 7] = [
         (b"\n<!DOCTYPE html><title>Not found</title>", "an HTML page"),
         (b"PK\x03\x04\x14\0\0\0", "a binary file"),
+        (b"title = 'Zo\xeb'", "Line 1 is not valid UTF-8"),
         (b"# nothing\n", "is empty"),
         (b"title = 'Only a title'", "no scenario"),
         (&vec![b' '; 5 << 20], "larger than 4 MiB"),

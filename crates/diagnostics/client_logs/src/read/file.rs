@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::envelope::{Envelopes, Line};
+use super::lines::{ChooseDecoder, Lines};
 use super::stream::Stream;
-use super::unpack::{Lines, Unpacker};
+use super::unpack::Unpacker;
 use super::{direction, sources};
 use crate::limits::{INPUT_BYTES_MAX, KEPT_BYTES_MAX, OBSERVATIONS_MAX, SOURCES_MAX, TooLarge};
 use crate::observation::{OtherLibrary, Source};
@@ -91,8 +92,9 @@ impl Pods {
 }
 
 impl OpenFile {
-    pub fn new(name: &str, used_by_others: Usage) -> OpenFile {
-        let (lines, envelopes, pods) = Default::default();
+    pub fn new(name: &str, used_by_others: Usage, choose: ChooseDecoder) -> OpenFile {
+        let (envelopes, pods) = Default::default();
+        let lines = Lines::new(choose);
         let unpacker = Unpacker::Starting(Vec::new());
         OpenFile { name: name.to_owned(), unpacker, lines, envelopes, pods, used_by_others }
     }

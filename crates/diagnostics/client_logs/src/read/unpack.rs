@@ -1,10 +1,8 @@
-//! Decompresses and decodes the chunks of a file, and splits them into lines. The format is detected from the content.
+//! Decompresses the chunks of a file. The format is detected from the content.
 
-use decode::Decoder;
 use zlib_rs::{Inflate, InflateFlush, Status};
 
-use super::template::head;
-use crate::limits::{LINE_BYTES_MAX, TooLarge};
+use crate::limits::TooLarge;
 
 /// The number of bytes to decode at a time.
 const PIECE_BYTES: usize = 64 << 10;
@@ -91,59 +89,5 @@ impl Unpacker {
             }
             _ => None,
         }
-    }
-}
-
-/// Decodes bytes and splits them into lines of a bounded length.
-#[derive(Default)]
-pub struct Lines {
-    decoder: Decoder,
-    text: String,
-    unfinished: String,
-    is_skipping: bool,
-    long_lines: usize,
-    is_broken: bool,
-}
-
-impl Lines {
-    pub fn push(&mut self, bytes: &[u8], sink: &mut dyn FnMut(&str)) {
-        self.is_broken = self.is_broken || self.decoder.feed(bytes, &mut self.text).is_err();
-        self.split(sink);
-    }
-
-    pub fn finish(&mut self, sink: &mut dyn FnMut(&str)) {
-        self.is_broken |= std::mem::take(&mut self.decoder).finish(&mut self.text).is_err();
-        self.split(sink);
-        if !self.unfinished.is_empty() {
-            sink(&self.unfinished);
-        }
-    }
-
-    fn split(&mut self, sink: &mut dyn FnMut(&str)) {
-        for piece in self.text.split_inclusive('\n') {
-            // A file that was truncated while it was open starts with zeros.
-            let content = piece.trim_end_matches('\n').trim_start_matches('\0');
-            if !self.is_skipping {
-                let kept = head(content, LINE_BYTES_MAX - self.unfinished.len());
-                self.unfinished.push_str(kept);
-                self.is_skipping = kept.len() < content.len();
-                self.long_lines += usize::from(self.is_skipping);
-            }
-            if piece.ends_with('\n') {
-                sink(&self.unfinished);
-                self.unfinished.clear();
-                self.is_skipping = false;
-            }
-        }
-        self.text.clear();
-    }
-
-    /// Like [`Unpacker::problem`], but for encoding errors and overlong lines.
-    pub fn problem(&self) -> Option<String> {
-        if self.is_broken {
-            return Some("is UTF-16 that is cut off or damaged, so not all of it was read.".to_owned());
-        }
-        let (lines, limit) = (units::count(self.long_lines, "line"), units::bytes(LINE_BYTES_MAX as u64));
-        (self.long_lines > 0).then(|| format!("has {lines} longer than {limit}. The excess was not read."))
     }
 }

@@ -17,15 +17,13 @@ fn entries(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn encodings_and_gzip_change_nothing_in_chunks_of_any_size() {
+fn line_ends_and_gzip_change_nothing_in_chunks_of_any_size() {
     let text = log("duplicate-instance-java39-eager/broker.log").replace("discounts", "größe");
     let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
     let (start, end) = text.as_bytes().split_at(1_000);
     let forms = [
-        windows.clone().into_bytes(),
-        windows.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-        text.chars().map(|sign| sign as u8).collect(),
+        windows.into_bytes(),
+        text.replace('\n', "\r").into_bytes(),
         text.replace(' ', "\u{a0}").into_bytes(),
         [gzip(start), gzip(end), vec![0; 9]].concat(),
     ];
@@ -36,6 +34,23 @@ fn encodings_and_gzip_change_nothing_in_chunks_of_any_size() {
             bytes.chunks(size).for_each(|chunk| reader.push(chunk).unwrap());
             assert_eq!(reader.finish().unwrap(), read(&[&text]), "form {form} in chunks of {size}");
         }
+    }
+}
+
+#[test]
+fn invalid_bytes_are_replaced_with_a_notice() {
+    let text = log("slow-java36-eager/broker.log");
+    let logs = read(&[[b"Z\xfcrich\n", text.as_bytes()].concat()]);
+    assert_same(&logs, &read(&[&text]), "one bad byte");
+    assert!(logs.notices[0].contains("invalid UTF-8 in 1 line"), "{:?}", logs.notices);
+}
+
+#[test]
+fn utf_16_without_a_byte_order_mark_is_named() {
+    let text = log("slow-java36-eager/broker.log");
+    for order in [u16::to_le_bytes, u16::to_be_bytes] {
+        let logs = read(&[Vec::from_iter(text.encode_utf16().flat_map(order))]);
+        assert!(logs.notices[0].contains("without a byte order mark"), "{:?}", logs.notices);
     }
 }
 

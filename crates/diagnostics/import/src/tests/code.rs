@@ -50,7 +50,7 @@ fn code_is_found_in_files_fences_and_beside_properties_and_none_of_it_is_reporte
         (format!("{broker}\n{PYTHON}"), "producer", "line 4"),
     ];
     for (text, client, place) in texts {
-        let pasted = crate::file::read(&crate::file::FileText { text: text.clone(), note: None });
+        let pasted = crate::file::read(&text);
         assert_eq!(origin(&pasted, client, "acks").place().unwrap().to_string(), place);
         assert!(!format!("{pasted:?}").contains("PLACEHOLDER") && gaps(&pasted).is_empty(), "{pasted:?}");
         let scenario = pasted.scenario.unwrap();

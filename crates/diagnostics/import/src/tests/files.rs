@@ -2,13 +2,9 @@
 
 use super::{build, file, pairs, read};
 use crate::Files;
-use crate::file::FileText;
 
-fn joined(files: &[(&str, &str)]) -> FileText {
-    Files::named(
-        files.iter().map(|(name, text)| (name.to_string(), FileText { text: text.to_string(), note: None })).collect(),
-    )
-    .joined()
+fn joined(files: &[(&str, &str)]) -> String {
+    Files::named(files.iter().map(|(name, text)| (name.to_string(), text.to_string())).collect()).joined()
 }
 
 #[test]
@@ -31,12 +27,12 @@ fn names_decide_roles_and_clients_get_the_brokers_defaults() {
         ("producer.properties", "compression.type=lz4\nlingre.ms=5"),
         ("server.properties", "node.id=1\nnum.partitions=2\ndefault.replication.factor=3"),
     ];
-    let built = build(&joined(&files).text);
+    let built = build(&joined(&files));
     assert_eq!(built.topics(), ["events 2x3"]);
     assert_eq!(pairs(&built.scenario.producers[0].configs), "compression.type=lz4");
     assert_eq!(pairs(&built.scenario.consumers[0].configs), "group.id=group request.timeout.ms=9000");
     assert_eq!(built.report.skipped[0].place(), "2 of producer.properties");
-    let built = build(&joined(&[files[0], ("z.tf", &file("terraform-topics.tf"))]).text);
+    let built = build(&joined(&[files[0], ("z.tf", &file("terraform-topics.tf"))]));
     assert_eq!(built.scenario.consumers[0].subscribe, ["prod.labels", "prod.routes"]);
 }
 
@@ -57,7 +53,7 @@ fn files_that_belong_together_are_read_together() {
         ("application.properties", "spring.kafka.producer.acks=1\nspring.kafka.producer.retries=2"),
         ("beans.xml", "<?xml version=\"1.0\"?>"),
     ];
-    let built = build(&joined(&files).text);
+    let built = build(&joined(&files));
     assert_eq!(built.topics(), ["events 7x1"]);
     assert_eq!(pairs(&built.scenario.producers[0].configs), "acks=0 retries=2");
     built.assert_note("beans.xml: This looks like XML");
@@ -67,8 +63,8 @@ fn files_that_belong_together_are_read_together() {
 fn a_scenario_among_others_is_an_error_and_a_damaged_file_is_left_out() {
     let scenario = ("s.toml", &*file("decimal-duration.toml"));
     assert_eq!(crate::file::read(&joined(&[scenario])).report.sources, [crate::file::SCENARIO_FILE]);
-    let error = |other| read(&joined(&[("a.properties", "acks=1"), other]).text).scenario.unwrap_err().message;
+    let error = |other| read(&joined(&[("a.properties", "acks=1"), other])).scenario.unwrap_err().message;
     assert!(error(scenario).starts_with("s.toml: A scenario"));
-    build(&joined(&[("a.properties", "acks=1"), ("b.yml", "a:\n  b:\n    c: 1\n d:\n    e: 1")]).text)
+    build(&joined(&[("a.properties", "acks=1"), ("b.yml", "a:\n  b:\n    c: 1\n d:\n    e: 1")]))
         .assert_note("b.yml: Line 4");
 }

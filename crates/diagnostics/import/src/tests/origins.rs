@@ -1,7 +1,7 @@
 //! Tests the origins of values, and that an unread value is never reported as a default.
 //! The origin of a value says where the value comes from, such as a line in a file or a default.
 
-use crate::file::{FileText, read_with};
+use crate::file::read_with;
 use crate::origins::{Origin, Owner, Side, Syntax};
 use crate::{Options, Pasted};
 
@@ -15,7 +15,7 @@ const MSK: &str = "resource \"aws_msk_cluster\" \"c\" {;number_of_broker_nodes =
 fn read(text: &str, profiles: &[&str]) -> Pasted {
     let text = text.replace('«', "==> ").replace('»', " <==;").replace(';', "\n").replace('~', "spring.kafka.");
     let options = Options { profiles: profiles.iter().map(ToString::to_string).collect() };
-    read_with(&FileText { text, note: None }, &options)
+    read_with(&text, &options)
 }
 
 /// Describes the origin of `OWNER/NAME`. An unknown origin starts with `?`.

@@ -18,8 +18,8 @@ pub(super) fn found(files: &[(&str, &str)]) -> Pasted {
 }
 
 pub(super) fn named(files: &[(&str, &str)]) -> Pasted {
-    let text = files.iter().flat_map(|(path, text)| ["==> ", path, " <==\n", text, "\n"]).collect();
-    crate::file::read(&crate::file::FileText { text, note: None })
+    let text: String = files.iter().flat_map(|(path, text)| ["==> ", path, " <==\n", text, "\n"]).collect();
+    crate::file::read(&text)
 }
 
 pub(super) fn gaps(pasted: &Pasted) -> Vec<Side> {
@@ -65,10 +65,26 @@ fn an_unread_file_leaves_a_gap_on_just_the_sides_that_it_could_configure() {
 }
 
 #[test]
+fn a_file_that_is_not_utf_8_is_listed_with_the_cause_if_it_matters() {
+    let mut selection = Selection::new();
+    selection.add(BROKER.0, BROKER.1.as_bytes());
+    selection.add("producer.properties", b"bootstrap.servers=a:1\n# Z\xfcrich\nacks=0");
+    selection.add("requirements.txt", b"confluent-kafka==2.3.0\n# Z\xfcrich");
+    selection.add("labels.properties", b"city=Z\xfcrich");
+    let pasted = crate::file::read(&selection.finish().expect("a file is kept").joined());
+    let is_refused = |status: &FileStatus| matches!(status, FileStatus::NotRead(cause) if cause.contains("Line 2 is not valid UTF-8"));
+    let refused = pasted.report.origins.files.iter().filter(|file| is_refused(&file.status));
+    assert_eq!(Vec::from_iter(refused.map(|file| file.name.as_str())), ["producer.properties", "requirements.txt"]);
+}
+
+#[test]
 fn ignore_rules_nest_and_negate_as_in_git() {
     let mut selection = Selection::new();
     selection.start_folder("tests");
-    selection.add("tests/.gitignore", b"*.yml\r\n!keep.yml\n/top.py\nout/\n!out/a.py\na/**/z.py\n{b,c}.py\n\\#d.py \n");
+    selection.add(
+        "tests/.gitignore",
+        b"# Z\xfcrich\n*.yml\r\n!keep.yml\n/top.py\nout/\n!out/a.py\na/**/z.py\n{b,c}.py\n\\#d.py \n",
+    );
     selection.add("tests\\a\\.gitignore", b"!own.yml\nkeep.yml\nv[[:digit:]][![:upper:][:punct:]].py\n");
     let wanted = [
         "a/vxa.py",

@@ -347,7 +347,7 @@ fn released_answers_apply_and_can_be_renewed() {
 #[test]
 fn a_harm_through_a_bug_in_kafka_is_found_until_the_bug_is_accepted() {
     let scenario = std::fs::read_to_string("../../../tests/data/failures/skipped-marker.toml").unwrap();
-    let setup = Setup::of_pasted(import::file::read(&import::file::FileText { text: scenario, note: None })).unwrap();
+    let setup = Setup::of_pasted(import::file::read(&scenario)).unwrap();
     let search = |setup: Setup| finish(Check::new(setup, Options { runs: 70, ..Options::default() }).unwrap());
 
     let report = search(setup.clone());

@@ -20,7 +20,7 @@ const BROKER: (&str, &str) = ("server.properties", "default.replication.factor=3
 
 fn try_read(files: &[(&str, &str)]) -> Result<Setup, engine::InputError> {
     let text = String::from_iter(files.iter().map(|(name, text)| format!("==> {name} <==\n{text}\n")));
-    Setup::of_pasted(import::file::read(&import::file::FileText { text, note: None }))
+    Setup::of_pasted(import::file::read(&text))
 }
 
 fn read(files: &[(&str, &str)]) -> Setup {

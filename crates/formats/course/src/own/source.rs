@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use decode::Encoding;
 use engine::InputError;
 
 use super::error::FileError;
 use crate::read::{self, Refused};
 use crate::scenario_file::{FILE_BYTES_MAX, clean};
 use crate::tree::Path;
-use crate::typography;
+use crate::{text_file, typography};
 
 const CODE: &str = "lesson.invalid";
 /// How many lines below the start of a table or a text a misspelled name is looked for.
@@ -48,25 +47,17 @@ pub(super) fn dedent(text: &str) -> String {
 }
 
 impl Source {
-    /// Also returns a notice if the encoding is a guess.
-    pub fn decode(name: &str, bytes: &[u8]) -> Result<(Source, Option<String>), FileError> {
+    pub fn decode(name: &str, bytes: &[u8]) -> Result<Source, FileError> {
         check_size(name, bytes.len())?;
-        let decoded = decode::file(bytes).map_err(|error| {
-            let hint = "A lesson is a plain text file in TOML.";
-            FileError::new(name, InputError::new("file.not_text", error.to_string()).hint(hint))
-        })?;
-        let source = Source { name: name.to_owned(), text: dedent(&clean(&decoded.text)).into() };
+        let text = text_file::decode(bytes).map_err(|error| FileError::new(name, error))?;
+        let source = Source { name: name.to_owned(), text: dedent(&clean(&text)).into() };
         if source.text.trim_start().starts_with('<') {
             let hint = "Check the address: a server may send an error page, a login page or a preview instead of the \
                         file. On GitHub, use the Raw link.";
             let error = InputError::new("file.html", "This is an HTML page, not a lesson file.").hint(hint);
             return Err(FileError::new(name, error));
         }
-        let guess = (decoded.encoding == Encoding::Windows1252).then(|| {
-            let line = 1 + source.text.lines().take_while(|line| line.is_ascii()).count();
-            format!("The file is not UTF-8, so it was read as Windows-1252. Check the characters in line {line}.")
-        });
-        Ok((source, guess))
+        Ok(source)
     }
 
     pub fn text(&self) -> &str {

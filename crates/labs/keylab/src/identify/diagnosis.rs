@@ -11,7 +11,7 @@ use super::fit::{encode, place};
 use super::{Candidate, Remedy, Verdict, Writer, remedy, search};
 use crate::comparison::label;
 use crate::samples::{Sample, by_key, least_count};
-use crate::{Charset, InputError, Parsed, Parser, SampleError, limits};
+use crate::{ChooseCharset, InputError, Parsed, Parser, SampleError, limits};
 
 /// Bytes that are parsed between two pauses.
 const PIECE_BYTES: usize = 8 << 10;
@@ -48,7 +48,7 @@ impl Diagnosis {
     ///
     /// # Errors
     /// As [`Parser::feed`].
-    pub async fn read(input: &[u8], charset: Option<Box<dyn Charset>>) -> Result<Parsed, InputError> {
+    pub async fn read(input: &[u8], charset: ChooseCharset) -> Result<Parsed, InputError> {
         let mut parser = Parser::with_partitions().in_charset(charset);
         for piece in input.chunks(PIECE_BYTES) {
             parser.feed(piece)?;

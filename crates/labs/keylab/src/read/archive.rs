@@ -142,7 +142,7 @@ pub fn attribute(element: &BytesStart<'_>, name: &str) -> Option<String> {
 
 /// XML reads every line end as a line feed. Only a carriage return that is escaped stays one.
 fn with_line_feeds(text: Cow<'_, str>) -> Cow<'_, str> {
-    if text.contains('\r') { decode::pasted(&text).into_owned().into() } else { text }
+    if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n").into() } else { text }
 }
 
 fn unescape(text: &str) -> String {

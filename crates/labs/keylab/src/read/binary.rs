@@ -26,6 +26,14 @@ pub fn check_signature(start: &[u8]) -> Result<(), InputError> {
     found.map_or(Ok(()), |(_, name)| Err(InputError::Unsupported(name)))
 }
 
+/// Refuses a file with NUL in every other byte of its start. It is valid UTF-8, so its keys would be hashed with them.
+pub fn check_unmarked_utf16(start: &[u8]) -> Result<(), InputError> {
+    match start {
+        [1..=255, 0, 1..=255, 0, ..] | [0, 1..=255, 0, 1..=255, ..] => Err(InputError::NotText),
+        _ => Ok(()),
+    }
+}
+
 /// Refuses layouts that would be misread, and text that is full of control characters. What follows a tab is not judged: the console
 /// consumer prints binary values there.
 pub fn check_text(head: &str) -> Result<(), InputError> {
@@ -39,5 +47,5 @@ pub fn check_text(head: &str) -> Result<(), InputError> {
     let bytes = || head.lines().flat_map(|line| line.bytes().take_while(|byte| *byte != b'\t'));
     let controls = bytes().filter(|byte| byte.is_ascii_control() && *byte != 0x1b).count();
     let is_binary = head.contains('\0') && controls > 1 && controls * 20 > bytes().count();
-    if is_binary { Err(decode::NotText::Binary.into()) } else { Ok(()) }
+    if is_binary { Err(InputError::NotText) } else { Ok(()) }
 }

@@ -1,15 +1,15 @@
-//! Decodes a text file without guessing: by its byte order mark, in the charset that the user has chosen, or as UTF-8.
-
-use decode::{Decoder, Encoding, NotText};
+//! Turns the pieces of a text file into text with `\n` for every line end: as UTF-8, or with the platform's decoder.
 
 use crate::{InputError, InvalidLine};
 
-const BYTE_ORDER_MARKS: [&[u8]; 3] = [b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"];
 /// How much of an invalid line is kept for a preview, and how much of that comes before its first byte outside ASCII.
 const SAMPLE_BYTES_MAX: usize = 80;
 const SAMPLE_LEAD_BYTES_MAX: usize = 12;
 
-/// The platform's decoder for an encoding that the user has chosen.
+/// Returns the decoder for a file that starts with these bytes, or `None` for UTF-8.
+pub type ChooseCharset = Box<dyn FnOnce(&[u8]) -> Option<Box<dyn Charset>>>;
+
+/// The platform's decoder for an encoding other than UTF-8.
 pub trait Charset {
     /// Such as `windows-1251`.
     fn name(&self) -> String;
@@ -33,50 +33,72 @@ impl InvalidLine {
 /// Decodes one file, piece by piece. `line` is always the number of the line on which `out` begins.
 pub struct TextFile {
     charset: Option<Box<dyn Charset>>,
-    has_byte_order_mark: bool,
-    decoder: Decoder,
+    /// The bytes from the first one that is not UTF-8 so far: the start of a character, or of a preview.
+    undecoded: Vec<u8>,
+    /// `None` until the first character has been decoded.
+    has_byte_order_mark: Option<bool>,
+    ends_in_carriage_return: bool,
 }
 
 impl TextFile {
-    pub fn new(start: &[u8], chosen: Option<Box<dyn Charset>>) -> Self {
-        let has_byte_order_mark = BYTE_ORDER_MARKS.iter().any(|mark| start.starts_with(mark));
-        let charset = if has_byte_order_mark { None } else { chosen };
-        Self { charset, has_byte_order_mark, decoder: Decoder::strict() }
+    pub fn new(charset: Option<Box<dyn Charset>>) -> Self {
+        Self { charset, undecoded: Vec::new(), has_byte_order_mark: None, ends_in_carriage_return: false }
     }
 
     pub fn feed(&mut self, piece: &[u8], out: &mut String, line: u32) -> Result<(), InputError> {
-        let result = match &mut self.charset {
-            Some(charset) => {
-                let text = charset.decode(piece).ok_or_else(|| InputError::NotInCharset(charset.name()))?;
-                self.decoder.feed(text.as_bytes(), out)
-            }
-            None => self.decoder.feed(piece, out),
+        if let Some(charset) = &mut self.charset {
+            let text = charset.decode(piece).ok_or_else(|| InputError::NotInCharset(charset.name()))?;
+            self.write(&text, out);
+            return Ok(());
+        }
+        let mut bytes = std::mem::take(&mut self.undecoded);
+        bytes.extend_from_slice(piece);
+        let text = match std::str::from_utf8(&bytes) {
+            Ok(text) => text,
+            Err(error) => std::str::from_utf8(&bytes[..error.valid_up_to()]).expect("it is valid up to there"),
         };
-        result.map_err(|error| refusal(error, self.has_byte_order_mark, out, line))
+        self.write(text, out);
+        self.undecoded = bytes[text.len()..].to_vec();
+        if self.undecoded.len() > SAMPLE_BYTES_MAX { Err(self.refusal(out, line)) } else { Ok(()) }
     }
 
     /// Returns a note if the file is not UTF-8.
     pub fn finish(mut self, out: &mut String, line: u32) -> Result<Option<String>, InputError> {
-        if let Some(charset) = &mut self.charset {
-            let rest = charset.finish().ok_or_else(|| InputError::NotInCharset(charset.name()))?;
-            self.decoder.feed(rest.as_bytes(), out)?;
-        }
-        let found = self.decoder.finish(out).map_err(|error| refusal(error, self.has_byte_order_mark, out, line))?;
-        let name = match self.charset {
-            Some(charset) => charset.name(),
-            None if found == Encoding::Utf16 => "UTF-16".to_owned(),
-            None => return Ok(None),
+        let Some(mut charset) = self.charset.take() else {
+            return if self.undecoded.is_empty() { Ok(None) } else { Err(self.refusal(out, line)) };
         };
+        let name = charset.name();
+        let rest = charset.finish().ok_or_else(|| InputError::NotInCharset(name.clone()))?;
+        self.write(&rest, out);
         Ok(Some(format!("The file was read as {name}. Its keys are hashed as UTF-8, Kafka's default.")))
     }
-}
 
-fn refusal(error: NotText, has_byte_order_mark: bool, decoded: &str, first_line: u32) -> InputError {
-    let NotText::NotUtf8(bytes) = error else { return error.into() };
-    let line = first_line + decoded.matches('\n').count() as u32;
-    if has_byte_order_mark {
-        InputError::DamagedUtf8 { line }
-    } else {
-        InputError::NotUtf8(InvalidLine::new(line, &bytes))
+    fn write(&mut self, mut text: &str, out: &mut String) {
+        if text.is_empty() {
+            return;
+        }
+        if self.has_byte_order_mark.is_none() {
+            self.has_byte_order_mark = Some(text.starts_with('\u{feff}'));
+            text = text.trim_start_matches('\u{feff}');
+        }
+        for part in text.split_inclusive('\r') {
+            // The line feed after a carriage return ends the same line, even if it comes in the next piece.
+            let content = part.strip_prefix('\n').filter(|_| self.ends_in_carriage_return).unwrap_or(part);
+            self.ends_in_carriage_return = part.ends_with('\r');
+            out.push_str(content.trim_end_matches('\r'));
+            if self.ends_in_carriage_return {
+                out.push('\n');
+            }
+        }
+    }
+
+    fn refusal(&self, decoded: &str, first_line: u32) -> InputError {
+        let line = first_line + decoded.matches('\n').count() as u32;
+        if self.has_byte_order_mark == Some(true) {
+            return InputError::DamagedUtf8 { line };
+        }
+        let start = decoded.rsplit('\n').next().unwrap_or_default();
+        let end = self.undecoded.split(|byte| matches!(byte, b'\n' | b'\r')).next().unwrap_or_default();
+        InputError::NotUtf8(InvalidLine::new(line, &[start.as_bytes(), end].concat()))
     }
 }

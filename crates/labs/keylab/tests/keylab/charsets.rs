@@ -20,7 +20,7 @@ impl Charset for Latin1 {
 }
 
 fn parse(input: &[u8], charset: Option<Box<dyn Charset>>) -> Result<Parsed, InputError> {
-    let mut parser = Parser::new(ParseOptions::default()).in_charset(charset);
+    let mut parser = Parser::new(ParseOptions::default()).in_charset(Box::new(|_| charset));
     input.chunks(7).try_for_each(|piece| parser.feed(piece))?;
     parser.finish()
 }
@@ -35,7 +35,7 @@ fn invalid_bytes_are_refused_with_their_line_wherever_they_are() {
     assert_eq!(parse(b"\xe9", None).err(), not_utf8(1, b"\xe9"));
     let many: String = (0..20_000).map(|number| format!("é-{number}\n")).collect();
     assert_eq!(parse(&[many.as_bytes(), b"caf\xc3"].concat(), None).err(), not_utf8(20_001, b"caf\xc3"));
-    let records = slices::at_once(Diagnosis::read(b"key,partition\nJos\xe9,1\n", None));
+    let records = slices::at_once(Diagnosis::read(b"key,partition\nJos\xe9,1\n", Box::new(|_| None)));
     assert_eq!(records.err(), not_utf8(2, b"Jos\xe9,1"));
 }
 
@@ -48,9 +48,21 @@ fn a_chosen_charset_is_used_for_the_whole_file_and_named_in_a_note() {
 }
 
 #[test]
-fn a_byte_order_mark_overrules_the_choice() {
-    for input in [&b"\xef\xbb\xbfJos\xc3\xa9\n"[..], b"\xff\xfeJ\0o\0s\0\xe9\0\n\0"] {
-        assert_eq!(parse(input, Some(Box::new(Latin1))).unwrap().keys.key(0), "José".as_bytes());
+fn a_byte_order_mark_line_ends_and_the_size_of_the_pieces_change_nothing() {
+    let expected = parse("Zürich 😀\nthe second key\n\n5 €\n".as_bytes(), None).unwrap();
+    let saved = "\u{feff}Zürich 😀\r\nthe second key\r\n\r\n5 €\r".as_bytes();
+    for length in 1..saved.len() {
+        let mut parser = Parser::new(ParseOptions::default());
+        saved.chunks(length).for_each(|piece| parser.feed(piece).unwrap());
+        assert_eq!(parser.finish().unwrap(), expected, "pieces of {length}");
     }
     assert_eq!(parse(b"\xef\xbb\xbfa\nJos\xe9\n", None), Err(InputError::DamagedUtf8 { line: 2 }));
+}
+
+#[test]
+fn utf_16_without_a_byte_order_mark_is_refused() {
+    for order in [u16::to_le_bytes, u16::to_be_bytes] {
+        let input = Vec::from_iter("alice\nJosé\n".encode_utf16().flat_map(order));
+        assert_eq!(parse(&input, None), Err(InputError::NotText));
+    }
 }

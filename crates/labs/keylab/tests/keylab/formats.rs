@@ -8,7 +8,7 @@ type Case = (&'static str, &'static str, &'static str);
 const COUNTS: &str = "user-1*1200 user-2*35";
 const RECORDS: &str = "user-1*2 user-2";
 
-const FILES: [Case; 18] = [
+const FILES: [Case; 17] = [
     ("camel-case-header.csv", "user-1 user-2", "\"customerId\""),
     ("console-consumer-json-values.txt", RECORDS, ""),
     ("console-consumer-null-keys.txt", "user-1 user-2 (none)*2", "line 5: \"Processed a total of 4 messages\""),
@@ -26,7 +26,6 @@ const FILES: [Case; 18] = [
     ("total-row.csv", COUNTS, "line 4: \"Total,1235\""),
     ("two-sheets.xlsx", "R&D, Zürich*1200 12345678*35 (none)*4", "Only the sheet \"Keys\" was read"),
     ("uniq-c.txt", "user-1*1200 user-2*35 user-3*4", ""),
-    ("utf16-bom.txt", "user-1*5 user-2*7", "UTF-16"),
 ];
 
 const LISTS: &[Case] = &[
@@ -249,7 +248,7 @@ fn input_without_keys_says_why() {
         (b"key,count\na,many\n", "line 2: \"a,many\". Expected a whole number"),
         (b"\x1f\x8b\x08\0", "gzip"),
         (b"\x7fELF\x02\x01\x01\0\0\0", "binary file"),
-        (b"\xff\xfea\0b", "UTF-16"),
+        (b"a\0b\0", "UTF-16"),
         (&workbook[..900], "cut off"),
     ];
     for (input, expected) in cases {

@@ -127,7 +127,8 @@ fn null_keys_and_messages_are_left_out() {
 }
 
 fn diagnose(text: &str, partitions: &str) -> Result<Diagnosis, String> {
-    let records = slices::at_once(Diagnosis::read(text.as_bytes(), None)).map_err(|error| error.sentence())?;
+    let records =
+        slices::at_once(Diagnosis::read(text.as_bytes(), Box::new(|_| None))).map_err(|error| error.sentence())?;
     slices::at_once(Diagnosis::of(&records, partitions))
 }
 
