@@ -19,7 +19,6 @@ const EXEMPT = [
   "tests/browser/suites/single_file.mjs",
   "tests/browser/suites/stage.mjs",
   "tests/browser/suites/widget.mjs",
-  "tests/node/report.mjs",
   "tests/wasm/run.mjs",
   "tests/wasm/suites/api.mjs",
   "tests/wasm/suites/determinism.mjs",

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 
 import { launch } from "../browser/chromium.mjs";
 import { serveSite } from "../browser/server.mjs";
-import { setting } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
 import { median, print } from "./compare.mjs";
 
 const RATIO_MAX = 2;

@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
-import { setting } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
 
 const RATIO_MAX = 1.15;
 /** Measuring stops when the pairs within the limit outnumber the others by this many. */

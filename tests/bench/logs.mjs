@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { pathToFileURL } from "node:url";
 
-import { setting } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
 import { threadMs } from "./clock.mjs";
 import { median, print } from "./compare.mjs";
 

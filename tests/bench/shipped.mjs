@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-import { setting } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
 import { threadMs } from "./clock.mjs";
 import { inNewProcess, median, print } from "./compare.mjs";
 

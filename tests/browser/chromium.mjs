@@ -1,7 +1,7 @@
 // Starts the Chromium in which pages are tested and measured. It knows nothing of the site.
 import { chromium } from "playwright-core";
 
-import { setting } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
 
 const DISABLED_FEATURES = [
   // Every window would draw the popups of an address bar and keep a spare process: more work than loading the app.

@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 
 import { test as base } from "@playwright/test";
 
-import { setting } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
 import { batchDrawing, paceFrames } from "./frames.mjs";
 import { Profiles } from "./profiles.mjs";
 import { serveHosts, serveSite } from "./server.mjs";

@@ -3,7 +3,7 @@ import { existsSync, statfsSync } from "node:fs";
 
 import { defineConfig } from "@playwright/test";
 
-import { setting } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
 import { FLAGS } from "./chromium.mjs";
 import { ONE_PROCESS } from "./profiles.mjs";
 

@@ -2,30 +2,32 @@
 import assert from "node:assert/strict";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { test } from "node:test";
 
 import { launch } from "../browser/chromium.mjs";
-import { Report, setting, suites } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
+import { TIME_LIMIT, findSuites, runSuites } from "../node/suites.mjs";
 import { Machine } from "./machine.mjs";
 
-const chosen = await suites(fileURLToPath(new URL("suites", import.meta.url)), process.argv.slice(2));
-const report = new Report();
+const chosen = findSuites(new URL("suites/", import.meta.url), process.argv.slice(2));
 const machine = new Machine(setting("LOGARIUM_DIST"));
 const browser = await launch();
 
 try {
   const checkout = machine.checkout("checkout", { tools: false });
   const project = machine.project("course");
-  const isInstalled = await report.test("npm pack builds a tarball that installs without Rust", () => {
+  let isInstalled = false;
+  await test("npm pack builds a tarball that installs without Rust", TIME_LIMIT, () => {
     const printed = machine.succeed(checkout, ["npm", "pack"], { env: machine.envWithCargo });
     const tarball = printed.trim().split("\n").at(-1);
     assert.doesNotMatch(printed, /the site is in/);
     assert.deepEqual(machine.takeBuilds(), ["xtask build"]);
     machine.succeed(project, ["npm", "install", "--offline", join(checkout, tarball)]);
+    isInstalled = true;
   });
   const bin = join(project, "node_modules/.bin/logarium");
-  for (const suite of isInstalled ? chosen : []) {
-    await suite.run({
+  if (isInstalled) {
+    await runSuites(chosen, {
       machine,
       browser,
       project,
@@ -35,11 +37,9 @@ try {
       logarium: (...args) => machine.run(project, [bin, ...args]),
       write: (path, content) => machine.write(join("course", path), content),
       read: (path) => readFileSync(join(project, path), "utf8"),
-      test: (name, body) => report.test(`${suite.name}: ${name}`, body),
     });
   }
 } finally {
   await browser.close();
   rmSync(machine.folder, { recursive: true });
 }
-report.finish();

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 
-import { setting } from "../node/report.mjs";
+import { setting } from "../node/setting.mjs";
 import { declarations } from "./declarations.mjs";
 import { lessonSchema, scenarioSchema } from "./file_schemas.mjs";
 

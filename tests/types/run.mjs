@@ -1,27 +1,26 @@
 // The `types` stage: the generated files are current, and describe real files.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
+import { test } from "node:test";
 
 import Ajv from "ajv";
 import { parse } from "smol-toml";
 
-import { Report } from "../node/report.mjs";
 import { generatedFiles } from "./generated.mjs";
 
-const report = new Report();
 const read = (path) => readFileSync(path, "utf8");
 const ajv = new Ajv({ allowUnionTypes: true, inlineRefs: false, code: { optimize: false } });
 const isLesson = ajv.compile(JSON.parse(read("static/lesson.schema.json")));
 const isScenario = ajv.compile(JSON.parse(read("static/scenario.schema.json")));
 
 for (const [path, text] of Object.entries(await generatedFiles())) {
-  await report.test(`${path} is current`, () => {
+  await test(`${path} is current`, () => {
     assert.ok(read(path) === text, `${path} does not match the Rust types. Run \`cargo xtask types\`.`);
   });
 }
 
 for (const [folder, isValid] of [["lessons", isLesson], ["examples", isLesson], ["scenarios", isScenario]]) {
-  await report.test(`the schema accepts static/${folder}`, () => {
+  await test(`the schema accepts static/${folder}`, () => {
     const files = readdirSync(`static/${folder}`).filter((file) => file.endsWith(".toml"));
     assert.notDeepEqual(files, []);
     for (const file of files) {
@@ -51,11 +50,11 @@ commands = [
   { do = "request", request = "init_producer_id", timeout_ms = 100 },
 ]`;
 
-await report.test("the schema accepts the short forms of a lesson", () => {
+await test("the schema accepts the short forms of a lesson", () => {
   assert.ok(isLesson(parse(LESSON)), ajv.errorsText(isLesson.errors));
 });
 
-await report.test("the schema rejects mistakes", () => {
+await test("the schema rejects mistakes", () => {
   const mistakes = [
     ["title =", "titel ="],
     ["caption =", "captoin ="],
@@ -74,5 +73,3 @@ await report.test("the schema rejects mistakes", () => {
   for (const [right, wrong] of mistakes) assert.ok(!isLesson(parse(LESSON.replace(right, wrong))), `${right} as ${wrong}`);
   assert.ok(!isScenario({ name: "one", topics: [] }));
 });
-
-report.finish();

@@ -1,5 +1,5 @@
 // MkDocs Material and mdBook: fences, the dark-mode switch, the keyboard shortcuts and the fallback text.
-import { setting } from "../../node/report.mjs";
+import { setting } from "../../node/setting.mjs";
 import { FIGURES, PANEL, expect, expectFigure, expectNavigationInPlace, expectPicture, test } from "./example.mjs";
 
 // Without the `<div>` that the guide recommends, Markdown wraps the widget in a paragraph.

@@ -1,5 +1,5 @@
 // Hosts that show a widget in a frame: Jupyter, and a learning platform's sandbox.
-import { setting } from "../../node/report.mjs";
+import { setting } from "../../node/setting.mjs";
 import { expect, expectPicture, test } from "./example.mjs";
 
 async function expectWorkingFrame(page) {

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 
 import { readArticle } from "../../../cli/article.js";
-import { setting } from "../../node/report.mjs";
+import { setting } from "../../node/setting.mjs";
 import { COMMON, HUGO, MYST, PANDOC, articleOf } from "../../package/fence_forms.mjs";
 import { FIGURES, expect, expectFigure, test } from "./example.mjs";
 

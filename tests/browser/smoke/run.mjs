@@ -2,11 +2,13 @@
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
+import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { serveHosts, serveSite } from "../server.mjs";
-import { Report, setting } from "../../node/report.mjs";
+import { setting } from "../../node/setting.mjs";
+import { TIME_LIMIT } from "../../node/suites.mjs";
 import { until } from "./until.mjs";
 
 const DIST = setting("LOGARIUM_DIST");
@@ -14,7 +16,6 @@ const ARTIFACTS = fileURLToPath(new URL("../artifacts", import.meta.url));
 const SCREENSHOT_MS = 5_000;
 const [engine, program] = process.argv.slice(2);
 const { launch } = await import(`./${engine}.mjs`);
-const report = new Report();
 const browser = await launch(program, { width: 1366, height: 680 });
 const [site, hosts] = await Promise.all([serveSite(DIST), serveHosts()]);
 
@@ -48,7 +49,7 @@ async function click(page, selector) {
 
 /** Runs one case on a new page. It fails if the page throws or logs an error. */
 function smoke(name, url, body) {
-  return report.test(`${engine}: ${name}`, async () => {
+  return test(`${engine}: ${name}`, TIME_LIMIT, async () => {
     const page = await browser.newPage();
     try {
       await page.goto(url);
@@ -118,4 +119,3 @@ try {
 } finally {
   await Promise.all([browser.close(), site.close(), hosts.close()]);
 }
-report.finish();

@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 
-import { setting } from "../../node/report.mjs";
+import { setting } from "../../node/setting.mjs";
 
 export const name = "determinism";
 

@@ -12,7 +12,7 @@ import { rasterizer } from "../../../../cli/png.js";
 import { launch } from "../../../../tests/browser/chromium.mjs";
 import { seal, unpack } from "../../../../tests/browser/links.mjs";
 import { serveSite } from "../../../../tests/browser/server.mjs";
-import { setting } from "../../../../tests/node/report.mjs";
+import { setting } from "../../../../tests/node/setting.mjs";
 
 /**
  * @typedef {import("playwright-core").Page} Page

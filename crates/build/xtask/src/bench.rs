@@ -88,7 +88,7 @@ fn measure_site(toolchain: Toolchain, is_wanted: impl Fn(&str) -> bool) -> Resul
     site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
     let mut is_met = true;
     for (_, name, script) in ON_SITE.into_iter().filter(|(option, ..)| is_wanted(option)) {
-        let mut node = node_suite::browser(script, &workspace::dist())?;
+        let mut node = node_suite::browser(&[script], &workspace::dist())?;
         let reference = if name == "article" { releases::ARTICLE_REFERENCE } else { releases::REFERENCE };
         node.env("LOGARIUM_REFERENCE", releases::build_site(toolchain, reference)?);
         if name == "shipped" {

@@ -99,7 +99,7 @@ pub fn run_quietly(command: &mut Command) -> Result<()> {
 /// Runs and returns its standard output and how it ended; each line for which `shown` holds is printed at once.
 ///
 /// Standard error goes to the terminal.
-pub fn watch(command: &mut Command, shown: impl Fn(&str) -> bool) -> Result<Captured> {
+pub fn watch(command: &mut Command, mut shown: impl FnMut(&str) -> bool) -> Result<Captured> {
     let described = describe(command);
     let mut child = command.stdout(Stdio::piped()).spawn().with_context(|| format!("cannot start {described}"))?;
     let mut text = String::new();

@@ -72,7 +72,7 @@ fn version() -> Option<String> {
     Some(output.text.lines().next()?.trim_start_matches('v').to_owned())
 }
 
-/// Reads the two forms of npm's ranges that `Cargo.toml` uses: `^MAJOR.MINOR` and `>=MAJOR`, joined by `||`.
+/// Reads the two forms of npm's ranges that `Cargo.toml` uses: `^MAJOR.MINOR` and `>=MAJOR.MINOR`, joined by `||`.
 fn satisfies(version: &str, range: &str) -> bool {
     let numbers = |text: &str| text.split('.').map_while(|number| number.parse().ok()).collect::<Vec<u32>>();
     let version = numbers(version);
@@ -89,20 +89,21 @@ mod tests {
 
     #[test]
     fn versions_are_compared_as_npm_does() {
-        let range = "^20.19.0 || ^22.13.0 || >=24";
-        for version in ["20.19.0", "20.20.2", "22.13.0", "24.0.0", "100.1.0"] {
+        let range = "^20.19.0 || ^22.13.0 || >=24.3";
+        for version in ["20.19.0", "20.20.2", "22.13.0", "24.3.0", "25.0.0", "100.1.0"] {
             assert!(satisfies(version, range), "{version}");
         }
-        for version in ["18.20.4", "20.9.0", "20.18.3", "21.7.3", "22.12.0", "23.11.0", "", "unknown"] {
+        for version in ["18.20.4", "20.9.0", "20.18.3", "21.7.3", "22.12.0", "23.11.0", "24.2.0", "", "unknown"] {
             assert!(!satisfies(version, range), "{version}");
         }
     }
 
     #[test]
-    fn the_supported_versions_are_those_of_the_strictest_test_tool() {
+    fn the_supported_versions_are_those_of_eslint_whose_test_runner_returns_promises() {
         let lock = files::read_text(&workspace::root().join("package-lock.json")).unwrap();
         let lock: serde_json::Value = serde_json::from_str(&lock).unwrap();
         let supported = workspace::tool_version("node-supported").unwrap();
-        assert_eq!(lock["packages"]["node_modules/eslint"]["engines"]["node"], supported);
+        let of_eslint = lock["packages"]["node_modules/eslint"]["engines"]["node"].as_str().unwrap();
+        assert_eq!(of_eslint.replace(">=24", ">=24.3"), supported);
     }
 }

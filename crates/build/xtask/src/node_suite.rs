@@ -7,18 +7,18 @@ use anyhow::{Result, ensure};
 
 use crate::{chromium, node, npm, orphans};
 
-/// A program that tests the site in the folder `site`.
-pub fn plain(script: &str, site: &Path) -> Result<Command> {
+/// A program that tests the site in the folder `site`. `arguments` are Node's options and the script.
+pub fn plain(arguments: &[&str], site: &Path) -> Result<Command> {
     ensure!(site.is_dir(), "{} is missing: run `cargo xtask build` first, or add --dev", site.display());
     node::ensure()?;
     let mut node = orphans::adopting("node")?;
-    node.arg(script).env("LOGARIUM_DIST", site);
+    node.args(arguments).env("LOGARIUM_DIST", site);
     Ok(node)
 }
 
 /// A program that also needs Playwright and Chromium.
-pub fn browser(script: &str, site: &Path) -> Result<Command> {
-    let mut node = plain(script, site)?;
+pub fn browser(arguments: &[&str], site: &Path) -> Result<Command> {
+    let mut node = plain(arguments, site)?;
     npm::ensure_dev_packages()?;
     node.env("LOGARIUM_CHROMIUM", chromium::ensure()?);
     Ok(node)

@@ -13,7 +13,7 @@ pub fn run(arguments: &[String]) -> Result<()> {
         workspace::dist()
     };
     let names = arguments.iter().filter(|argument| *argument != "--dev");
-    command::run(node_suite::browser("crates/build/xtask/scripts/pictures.mjs", &site)?.args(names))?;
+    command::run(node_suite::browser(&["crates/build/xtask/scripts/pictures.mjs"], &site)?.args(names))?;
     println!("the next build copies the pictures into the site");
     Ok(())
 }

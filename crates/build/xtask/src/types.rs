@@ -11,14 +11,14 @@ use crate::{command, npm, workspace};
 /// Rewrites `web/logarium.d.ts` and the JSON Schemas in `static/`.
 pub fn run(arguments: &[String]) -> Result<()> {
     crate::command::expect_no_arguments("types", arguments)?;
-    command::run(&mut node("tests/types/generate.mjs")?)
+    command::run(node()?.arg("tests/types/generate.mjs"))
 }
 
-/// A script that needs the `schemas` program, which prints the schemas of the Rust types.
-pub fn node(script: &str) -> Result<Command> {
+/// Node, for a script that needs the `schemas` program, which prints the schemas of the Rust types.
+pub fn node() -> Result<Command> {
     npm::ensure_dev_packages()?;
     let mut node = command::new("node");
-    node.arg(script).env("LOGARIUM_SCHEMAS", compile_schemas()?);
+    node.env("LOGARIUM_SCHEMAS", compile_schemas()?);
     Ok(node)
 }
 

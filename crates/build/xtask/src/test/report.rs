@@ -1,4 +1,6 @@
-//! Counting what test programs say: libtest's result lines and the JSON lines of our Node programs.
+//! Counts the results of the test runners: libtest, `node:test`, Playwright and the scripts with a summary line.
+//!
+//! cargo-nextest could count and time the Rust tests, but it is another tool to install.
 
 use std::ops::AddAssign;
 use std::sync::{Mutex, PoisonError};
@@ -50,18 +52,25 @@ pub fn libtest(text: &str) -> Count {
     count
 }
 
-/// Counts lines such as `{"test":"home: loads","ok":true}`; other lines are talk.
-pub fn json_lines(text: &str) -> Count {
-    let mut count = Count::default();
-    for line in text.lines().filter(|line| line.starts_with('{')) {
-        let Ok(value) = serde_json::from_str::<Value>(line) else {
-            continue;
-        };
-        if let (Some(_), Some(ok)) = (value["test"].as_str(), value["ok"].as_bool()) {
-            count += Count::one(ok);
+/// Counts the results in TAP, the Test Anything Protocol. A run that had no test, or did not reach its plan, fails.
+pub fn tap(text: &str) -> Count {
+    let lines_with = |start: &str| text.lines().filter(|line| line.starts_with(start)).count() as u64;
+    let count = Count { passed: lines_with("ok "), failed: lines_with("not ok ") };
+    let total = count.passed + count.failed;
+    let plan = format!("1..{total}");
+    let is_complete = total > 0 && text.lines().any(|line| line == plan);
+    count.with_exit(is_complete)
+}
+
+/// Returns a filter for the lines of TAP. It accepts failed tests with their details, and errors outside any test.
+pub fn tap_failures() -> impl FnMut(&str) -> bool {
+    let mut is_in_failure = false;
+    move |line| {
+        if !line.starts_with(' ') {
+            is_in_failure = line.starts_with("not ok ");
         }
+        is_in_failure || line.starts_with("# Error") || line.starts_with("# Warning")
     }
-    count
 }
 
 /// Reads the totals of Playwright's JSON report. A test that needed a retry counts as failed.
@@ -97,7 +106,7 @@ fn failures(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Count, failures, json_lines, libtest, playwright, summary_line};
+    use super::{Count, failures, libtest, playwright, summary_line, tap, tap_failures};
 
     fn check(got: Count, passed: u64, failed: u64) {
         assert_eq!(got, Count { passed, failed });
@@ -112,12 +121,22 @@ mod tests {
     }
 
     #[test]
-    fn json_lines_are_counted() {
-        check(
-            json_lines("{\"test\":\"a\",\"ok\":true}\n{\"test\":\"b\",\"ok\":false,\"error\":\"x\"}\ntalk {}\n"),
-            1,
-            1,
-        );
+    fn tap_is_counted_and_only_its_failures_are_shown() {
+        let failure = "not ok 2 - b\n  ---\n  error: |-\n    ok 3\n  ...\n";
+        let text =
+            format!("ok 1 - a\n  ---\n  ...\n{failure}# Subtest: c\nok 3 - c\n  ---\n1..3\n# Error: late\n# pass 2\n");
+        check(tap(&text), 2, 1);
+        let mut is_shown = tap_failures();
+        let shown: String = text.split_inclusive('\n').filter(|line| is_shown(line)).collect();
+        assert_eq!(shown, format!("{failure}# Error: late\n"));
+    }
+
+    #[test]
+    fn tap_without_a_test_or_without_its_end_is_a_failure() {
+        check(tap("ok 1 - a\n1..1\n"), 1, 0);
+        check(tap("ok 1 - a\n"), 1, 1);
+        check(tap("1..0\n"), 0, 1);
+        check(tap(""), 0, 1);
     }
 
     #[test]

@@ -45,6 +45,9 @@ pub const RELEASED_SECTIONS: [&str; 29] = [
     "scores",
 ];
 
+/// The option that makes `node:test` report in TAP.
+pub const TAP: &str = "--test-reporter=tap";
+
 /// With a young generation of this many megabytes, V8 copies syntax trees less often.
 const FEWER_COLLECTIONS: [&str; 2] = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
@@ -59,22 +62,22 @@ pub fn lint(_: &Options) -> Result<Count> {
     Ok(count)
 }
 
-/// Runs a program that prints a JSON line for each case.
+/// Runs a `node:test` program that was started with [`TAP`].
 pub fn run_cases(stage: &str, node: &mut Command) -> Result<Count> {
-    let output = command::watch(node, |line| line.contains("\"ok\":false"))?;
-    timings::record(stage, timings::json_lines(&output.text));
-    Ok(report::json_lines(&output.text).with_exit(output.success))
+    let output = command::watch(node, report::tap_failures())?;
+    timings::record(stage, timings::tap(&output.text));
+    Ok(report::tap(&output.text).with_exit(output.success))
 }
 
 /// Checks the files that are generated from the Rust types.
 pub fn types(_: &Options) -> Result<Count> {
-    run_cases("types", &mut crate::types::node("tests/types/run.mjs")?)
+    run_cases("types", crate::types::node()?.args([TAP, "tests/types/run.mjs"]))
 }
 
 /// Runs the suites of `tests/wasm`. A filter is the name of a suite.
 pub fn wasm(options: &Options) -> Result<Count> {
     npm::ensure_dev_packages()?;
-    let mut node = node_suite::plain("tests/wasm/run.mjs", &options.site())?;
+    let mut node = node_suite::plain(&[TAP, "tests/wasm/run.mjs"], &options.site())?;
     let mut suites: Vec<String> = options.runner_arguments().cloned().collect();
     if options.dev && suites.is_empty() {
         // The `module` suite checks how the published module is packaged.
@@ -92,7 +95,7 @@ pub fn wasm(options: &Options) -> Result<Count> {
 
 /// Runs the cases of `tests/outside`. A filter is a folder or a file in `tests/outside/cases`.
 pub fn outside(options: &Options) -> Result<Count> {
-    let mut node = node_suite::plain("tests/outside/run.mjs", &options.site())?;
+    let mut node = node_suite::plain(&["tests/outside/run.mjs"], &options.site())?;
     let cases = Path::new("tests/outside/cases");
     let chosen: Vec<PathBuf> = options.runner_arguments().map(|name| cases.join(name)).collect();
     node.arg(options.site()).args(if chosen.is_empty() { vec![cases.to_owned()] } else { chosen });
@@ -107,7 +110,7 @@ pub fn released(options: &Options) -> Result<Count> {
         let known = RELEASED_SECTIONS.join(", ");
         ensure!(RELEASED_SECTIONS.contains(&section.as_str()), "there is no section {section:?}; choose from {known}");
     }
-    let mut node = node_suite::browser("tests/released/check.mjs", &options.site())?;
+    let mut node = node_suite::browser(&["tests/released/check.mjs"], &options.site())?;
     offer_chromium(&mut node)?;
     node.arg(options.site()).args(options.runner_arguments());
     if !options.dev {
@@ -140,7 +143,7 @@ fn offer_chromium(_: &mut Command) -> Result<()> {
 
 /// Packs and installs the npm package and runs the suites of `tests/package`. A filter is the name of a suite.
 pub fn package(options: &Options) -> Result<Count> {
-    let mut node = node_suite::browser("tests/package/run.mjs", &options.site())?;
+    let mut node = node_suite::browser(&[TAP, "tests/package/run.mjs"], &options.site())?;
     run_cases("package", node.args(options.runner_arguments()))
 }
 
@@ -153,7 +156,7 @@ pub fn browser(options: &Options) -> Result<Count> {
 pub fn playwright(options: &Options, folder: &str, tools: &[(&str, PathBuf)]) -> Result<Count> {
     let name = format!("playwright-{}-{}.json", folder.replace('/', "-"), std::process::id());
     let results = workspace::root().join("target").join(name);
-    let mut playwright = node_suite::browser("node_modules/@playwright/test/cli.js", &options.site())?;
+    let mut playwright = node_suite::browser(&["node_modules/@playwright/test/cli.js"], &options.site())?;
     let reporters = if options.filters.is_empty() { "--reporter=dot,json" } else { "--reporter=list,json" };
     playwright.args(["test", "--config", folder, reporters]).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results);
     // No test needs compiling, and Playwright's loader for TypeScript slows every import down.

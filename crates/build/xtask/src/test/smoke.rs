@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 
 use super::options::Options;
 use super::report::Count;
-use super::scripts;
+use super::scripts::{self, TAP};
 use crate::{command, node_suite, npm, system};
 
 const NO_FIREFOX: &str = "no usable Firefox was found. Only Debian packages one that the tests can drive; Ubuntu's is \
@@ -20,7 +20,6 @@ const FIREFOX_LOCATIONS: [&str; 2] =
 
 pub fn firefox(options: &Options) -> Result<Count> {
     let Some(program) = ensure_firefox()? else { return skip(options, "firefox", NO_FIREFOX) };
-    npm::ensure_packages("tests/browser/smoke")?;
     run(options, "firefox", program)
 }
 
@@ -30,7 +29,8 @@ pub fn webkit(options: &Options) -> Result<Count> {
 }
 
 fn run(options: &Options, browser: &str, program: PathBuf) -> Result<Count> {
-    let mut node = node_suite::plain("tests/browser/smoke/run.mjs", &options.site())?;
+    npm::ensure_packages("tests/browser/smoke")?;
+    let mut node = node_suite::plain(&[TAP, "tests/browser/smoke/run.mjs"], &options.site())?;
     scripts::run_cases(browser, node.arg(browser).arg(program))
 }
 

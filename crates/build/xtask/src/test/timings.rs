@@ -79,13 +79,14 @@ pub fn libtest(text: &str) -> Vec<Timing> {
     text.lines().filter_map(parse).collect()
 }
 
-/// Parses the timings from lines such as `{"test":"home: loads","ms":12}`.
-pub fn json_lines(text: &str) -> Vec<Timing> {
-    let parse = |line: &str| {
-        let case: Value = serde_json::from_str(line).ok()?;
-        Some(Timing { test: case["test"].as_str()?.to_owned(), time: Duration::from_millis(case["ms"].as_u64()?) })
+/// Parses the timings in the TAP of `node:test`, where each result has a block that starts with its `duration_ms`.
+pub fn tap(text: &str) -> Vec<Timing> {
+    let parse = |lines: &[&str]| {
+        let (_, test) = lines[0].trim_start_matches("not ").strip_prefix("ok ")?.split_once(" - ")?;
+        let millis: f64 = lines[2].strip_prefix("  duration_ms: ")?.parse().ok()?;
+        Some(Timing { test: test.to_owned(), time: Duration::from_millis(millis as u64) })
     };
-    text.lines().filter_map(parse).collect()
+    Vec::from_iter(text.lines()).windows(3).filter_map(parse).collect()
 }
 
 /// Parses lines such as `2b72a79 links: 40 checks, 3 s`. The compatibility tests report one time per section.
@@ -111,13 +112,13 @@ pub fn playwright(suite: &Value) -> Vec<Timing> {
 mod tests {
     use serde_json::json;
 
-    use super::{Duration, Timing, json_lines, libtest, playwright, sections};
+    use super::{Duration, Timing, libtest, playwright, sections, tap};
 
     #[test]
     fn the_times_of_every_runner_are_read() {
         let only = |test: &str, millis| [Timing { test: test.to_owned(), time: Duration::from_millis(millis) }];
         assert_eq!(libtest("test a::b ... FAILED <1.250s>\ntest result: ok. 2 passed"), only("a::b", 1_250));
-        assert_eq!(json_lines("{\"test\":\"a\",\"ok\":true,\"ms\":7}\n1 passed"), only("a", 7));
+        assert_eq!(tap("not ok 1 - a - b\n  ---\n  duration_ms: 7.25\n  ...\n1..1"), only("a - b", 7));
         assert_eq!(sections("links: 4 checks, 3 s\n4 passed, 0 failed"), only("links: 4 checks", 3_000));
         let spec = json!({ "file": "a.mjs", "title": "b", "tests": [{ "results": [{ "duration": 9 }] }] });
         assert_eq!(playwright(&json!({ "suites": [{ "suites": [{ "specs": [spec] }] }] })), only("a.mjs: b", 9));
