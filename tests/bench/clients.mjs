@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 
-import { compare } from "./compare.mjs";
+import { SIMULATION_RATIO_MAX, compare } from "./compare.mjs";
 
 function milliseconds(body) {
   const start = performance.now();
@@ -35,8 +35,8 @@ for (const { name, what, run } of [...minutes, ...rebalances]) {
     wasm.forget();
     return { time: run(wasm) };
   };
-  await compare(`${what}, native`, [program, referenceProgram], natively);
+  await compare(`${what}, native`, [program, referenceProgram], natively, SIMULATION_RATIO_MAX);
   // Lets V8 optimize the modules.
   instances.forEach(inWasm);
-  await compare(`${what}, wasm`, instances, inWasm);
+  await compare(`${what}, wasm`, instances, inWasm, SIMULATION_RATIO_MAX);
 }

@@ -6,6 +6,8 @@ import { fileURLToPath } from "node:url";
 import { setting } from "../node/setting.mjs";
 
 const RATIO_MAX = 1.15;
+/** The target of every benchmark that times only a simulation. */
+export const SIMULATION_RATIO_MAX = 1.1;
 /** Measuring stops when the pairs within the limit outnumber the others by this many. */
 const LEAD_TO_MEET = 3;
 /** The reverse. It is higher because a run has about 80 targets, and noise must not fail one of them. */
@@ -49,9 +51,8 @@ function checked(result) {
   return result;
 }
 
-/** Measures a target and prints its line. A miss sets the exit status. Without a second side, it only prints the time. */
+/** Measures a target and prints its line. A miss sets the exit status. */
 export async function compare(what, sides, measure, ratioMax = RATIO_MAX) {
-  if (sides.length === 1) return print("new", what, checked(await measure(sides[0])), "not in the reference");
   const result = await measurePairs(sides, measure, ratioMax);
   const { isMet, ratio, referenceTime, count } = result;
   if (!isMet) process.exitCode = 1;

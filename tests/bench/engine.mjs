@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
-import { compare } from "./compare.mjs";
+import { SIMULATION_RATIO_MAX, compare } from "./compare.mjs";
 
 const RUNNER = fileURLToPath(new URL("workloads/run.mjs", import.meta.url));
 const TARGETS = [
@@ -20,6 +20,6 @@ function measure({ workload, figure }, command, ...args) {
 
 const [program, module, referenceProgram, referenceModule] = process.argv.slice(2);
 for (const target of TARGETS) {
-  await compare(`${target.what}, native`, [program, referenceProgram], (file) => measure(target, file));
-  await compare(`${target.what}, wasm`, [module, referenceModule], (file) => measure(target, process.execPath, RUNNER, file));
+  await compare(`${target.what}, native`, [program, referenceProgram], (file) => measure(target, file), SIMULATION_RATIO_MAX);
+  await compare(`${target.what}, wasm`, [module, referenceModule], (file) => measure(target, process.execPath, RUNNER, file), SIMULATION_RATIO_MAX);
 }

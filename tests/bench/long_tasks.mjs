@@ -10,11 +10,8 @@ const summary = (tasks) => `${tasks.filter(({ ms }) => ms > TASK_MS_MAX).length}
 export async function judgeTasks(what, browser, [ownBase, referenceBase], visit) {
   const own = await tracedTasks(browser, ownBase, visit);
   const [{ ms, input }] = own;
-  let details = summary(own);
-  if (referenceBase) {
-    const reference = await tracedTasks(browser, referenceBase, visit);
-    details += `; reference ${reference[0].ms.toFixed(2)} and ${summary(reference)}; ratio ${(ms / reference[0].ms).toFixed(2)}`;
-  }
+  const reference = await tracedTasks(browser, referenceBase, visit);
+  const details = `${summary(own)}; reference ${reference[0].ms.toFixed(2)} and ${summary(reference)}; ratio ${(ms / reference[0].ms).toFixed(2)}`;
   const isMet = ms <= TASK_MS_MAX;
   if (!isMet) process.exitCode = 1;
   print(isMet ? "met" : "MISSED", `longest task in ms, ${what}`, { time: ms, note: `after ${input}` }, details);

@@ -125,7 +125,7 @@ async function judgeIdle() {
 
 async function judgeLesson(slug) {
   let ownIdleRenders = 0;
-  await compare(`main-thread ms a frame, ${slug}`, sites.withLesson(slug), async (base) => {
+  await compare(`main-thread ms a frame, ${slug}`, sites.bases, async (base) => {
     const { worst, idleRenders } = await lessonTimes(browser, base, slug);
     if (base === ownBase) ownIdleRenders += idleRenders;
     return { time: worst.ms, note: `step ${worst.number}` };

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 import { threadMs } from "./clock.mjs";
-import { compare, print, siteFolders } from "./compare.mjs";
+import { SIMULATION_RATIO_MAX, compare, print, siteFolders } from "./compare.mjs";
 import { CASES, LOADED, recordsStored } from "./simulation_cases.mjs";
 
 const RECORD_BYTES_MAX = 400;
@@ -63,7 +63,7 @@ function measure({ Simulation }, { scenario, prepare, run }, check) {
 async function compareTime(engines, timed) {
   // The first run lets V8 optimize the module. Every run does the same work, so only this one is checked.
   for (const engine of engines) measure(engine, timed, timed.check);
-  await compare(`ms for ${timed.what}`, engines, (engine) => measure(engine, timed));
+  await compare(`ms for ${timed.what}`, engines, (engine) => measure(engine, timed), SIMULATION_RATIO_MAX);
 }
 
 const known = ["memory", ...Object.keys(CASES)];

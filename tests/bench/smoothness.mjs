@@ -53,7 +53,7 @@ async function judgeFrameRate(name) {
 const named = process.argv.slice(2);
 for (const name of named.length > 0 ? named : [...Object.keys(PAGES), ...LESSONS]) {
   if (Object.hasOwn(PAGES, name)) await judgeTasks(name, browser, sites.bases, PAGES[name]);
-  else await judgeTasks(name, browser, sites.withLesson(name), readLesson(name));
+  else await judgeTasks(name, browser, sites.bases, readLesson(name));
   if (MOVING_PAGES.includes(name)) await judgeFrameRate(name);
 }
 await browser.close();

@@ -12,9 +12,8 @@ const HEAVY_LESSONS = ["one-dead-leader", "move-replicas"];
 const [sites, browser] = [await serveSites(), await launch()];
 const named = process.argv.slice(2);
 for (const slug of named.length > 0 ? named : new Set([...LESSONS, ...MORE_LESSONS, ...HEAVY_LESSONS])) {
-  const bases = sites.withLesson(slug);
-  await judgeTasks(`${slug}, without a pause`, browser, bases, hurriedLesson(slug));
-  await judgeTasks(`${slug}, with time to read`, browser, bases, readLesson(slug));
+  await judgeTasks(`${slug}, without a pause`, browser, sites.bases, hurriedLesson(slug));
+  await judgeTasks(`${slug}, with time to read`, browser, sites.bases, readLesson(slug));
 }
 await browser.close();
 await sites.close();

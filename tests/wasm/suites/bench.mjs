@@ -49,7 +49,6 @@ export async function run({ test }) {
     for (const [times, line, expected] of [
       [[2, 4], /^met +ms +2\.00 +\(reference 4\.00; ratio 0\.50/, 0],
       [[6, 4], /^MISSED ms +6\.00 +\(reference 4\.00; ratio 1\.50/, 1],
-      [[6], /^new +ms +6\.00 +\(not in the reference/, 0],
     ]) {
       const script = `import { compare } from "${new URL("../../bench/compare.mjs", import.meta.url)}";
         await compare("ms", [${times}], (time) => ({ time }));`;

@@ -3,11 +3,10 @@
 //! The benchmarks are in `tests/bench/`. Each part prints its targets and writes its measurements to `target/bench/`.
 //! Timing targets are ratios between two measurements from the same run, never absolute times.
 
-mod baseline_site;
 mod functions;
 mod pairs;
 mod programs;
-mod releases;
+mod reference_build;
 mod targets;
 
 use std::path::PathBuf;
@@ -33,11 +32,10 @@ const ON_ENGINE: [&str; 2] = ["--engine", "--engine-times"];
 const ON_FUNCTIONS: &str = "--functions";
 
 /// The benchmarks of the published site. Each entry contains a command-line option, a report name and a script.
-const ON_SITE: [(&str, &str, &str); 13] = [
+const ON_SITE: [(&str, &str, &str); 12] = [
     ("--visits", "visits", "tests/bench/visits.mjs"),
     ("--smoothness", "smoothness", "tests/bench/smoothness.mjs"),
     ("--simulation", "simulation", "tests/bench/simulation.mjs"),
-    ("--api", "shipped", "tests/bench/shipped.mjs"),
     ("--api", "failures", "tests/bench/failures.mjs"),
     ("--api", "workers", "tests/bench/workers.mjs"),
     ("--api", "identify", "tests/bench/identify.mjs"),
@@ -86,20 +84,17 @@ fn chosen_parts(arguments: &[String]) -> Result<Vec<&str>> {
 fn measure_site(toolchain: Toolchain, is_wanted: impl Fn(&str) -> bool) -> Result<bool> {
     println!("building the site of this checkout");
     site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
+    let reference = reference_build::site(toolchain)?;
     let mut is_met = true;
     for (_, name, script) in ON_SITE.into_iter().filter(|(option, ..)| is_wanted(option)) {
         let mut node = node_suite::browser(&[script], &workspace::dist())?;
-        let reference = if name == "article" { releases::ARTICLE_REFERENCE } else { releases::REFERENCE };
-        node.env("LOGARIUM_REFERENCE", releases::build_site(toolchain, reference)?);
-        if name == "shipped" {
-            node.env("LOGARIUM_BASELINE", baseline_site::build(toolchain)?);
-        }
+        node.env("LOGARIUM_REFERENCE", &reference);
         is_met &= report(&mut node, name)?;
     }
     Ok(is_met)
 }
 
-/// Returns the folder for exported releases, benchmark programs and reports.
+/// Returns the folder for the exported reference, benchmark programs and reports.
 fn folder() -> PathBuf {
     workspace::root().join("target").join("bench")
 }

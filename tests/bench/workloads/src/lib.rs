@@ -1,10 +1,9 @@
-//! The engine's benchmarks. The same source runs natively and in wasm, against this engine and the baseline's.
+//! The engine's benchmarks. The same source runs natively and in wasm, against this engine and the reference's.
 //!
 //! `cargo xtask bench` runs each round in a new process, and compares the results.
 
 pub mod scenarios;
 
-#[cfg(feature = "current")]
 use allocator as _;
 use engine::rng::Stream;
 use engine::{Observer, Time, Timeline};
@@ -27,7 +26,6 @@ pub trait Host {
 
 /// Measures one case, such as `loaded 50` or `audited loaded 50`; false if there is no such case.
 pub fn measure(case: &str, host: &dyn Host) -> bool {
-    #[cfg(feature = "current")]
     if let Some(case) = case.strip_prefix("audited ") {
         return measure_with::<audit::Audit>(case, host);
     }
@@ -44,7 +42,6 @@ fn measure_with<O: Observer + Default>(case: &str, host: &dyn Host) -> bool {
     let mut timeline = match (name, &numbers[..]) {
         ("loaded", &[seconds]) => advanced(start(loaded()), [millis(seconds)]),
         ("consumed", &[seconds]) => advanced(start(with_group(loaded())), [millis(seconds)]),
-        ("frames", &[seconds]) => advanced(start(loaded()), (0..=millis(seconds)).step_by(FRAME_MS)),
         ("everyday", &[seconds]) => advanced(start(everyday()), (0..=millis(seconds)).step_by(FRAME_MS)),
         ("seek", []) => advanced(start(busy()), [HOUR_MS]),
         ("partitions", &[brokers, partitions, rate]) => {
@@ -52,7 +49,6 @@ fn measure_with<O: Observer + Default>(case: &str, host: &dyn Host) -> bool {
             run_with_failure(&mut timeline);
             timeline
         }
-        #[cfg(feature = "current")]
         ("endless", []) => {
             let (mut timeline, limit) = (start(loaded()), engine::limits::PLAYER_BYTES_MAX);
             timeline.advance_within(engine::limits::TIME_MAX, limit);

@@ -1,4 +1,4 @@
-//! The clusters that are measured. They use only what the baseline's engine has, too.
+//! The clusters that are measured. They use only what the reference's engine has, too.
 
 use engine::scenario::{ConsumerSpec, KeyPattern, ProducerSpec, TopicSpec, Workload};
 use engine::{Command, Duration, Observer, Scenario, Time, Timeline};

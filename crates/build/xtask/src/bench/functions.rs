@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 
 use super::programs;
-use super::releases::{self, REFERENCE};
+use super::reference_build::{self, REFERENCE};
 use crate::wasm_target::Toolchain;
 use crate::{command, workspace};
 
@@ -14,7 +14,7 @@ use crate::{command, workspace};
 pub fn measure(toolchain: Toolchain) -> Result<bool> {
     println!("building the benchmarks of functions and clients, for this checkout and {REFERENCE}");
     let [program, module] = compile(toolchain, workspace::root())?;
-    let reference = compile(toolchain, &releases::export_reference()?)?;
+    let reference = compile(toolchain, &reference_build::export()?)?;
 
     let mut with_peers = command::new(&program);
     with_peers.env("LOGARIUM_BENCH_WASM", &module).arg(super::folder().join("functions.txt"));

@@ -1,6 +1,4 @@
-//! Builds `tests/bench/workloads`, natively and as wasm, against the current engine and two earlier releases.
-//!
-//! Speedups are measured from the baseline release, and all timings are compared with the reference release.
+//! Builds `tests/bench/workloads`, natively and as wasm, against the current engine and the reference build.
 
 use std::env::consts::EXE_SUFFIX;
 use std::fs;
@@ -9,32 +7,38 @@ use std::process::Command;
 
 use anyhow::{Result, ensure};
 
-use super::releases::{self, BASELINE, REFERENCE, WORKLOADS};
+use super::reference_build::{self, REFERENCE, WORKLOADS};
 use crate::wasm_target::Toolchain;
 use crate::{command, files, node, wasm, workspace};
 
-/// Selects a build of the benchmarks: the current engine or the baseline release, and native or wasm.
+/// Selects a build of the benchmarks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Build {
-    pub is_baseline: bool,
-    pub is_wasm: bool,
+pub enum Build {
+    Native,
+    Wasm,
 }
 
-/// The paths of the native program and the wasm module, for the current engine and for the baseline release.
+impl Build {
+    pub const ALL: [Self; 2] = [Self::Native, Self::Wasm];
+}
+
+/// The benchmarks of the current engine.
 pub struct Programs {
-    own: [PathBuf; 2],
-    baseline: [PathBuf; 2],
+    native: PathBuf,
+    module: PathBuf,
 }
 
 impl Programs {
     /// Returns the command that runs a benchmark case once.
     pub fn command(&self, build: Build, case: &str) -> Command {
-        let engine = if build.is_baseline { &self.baseline } else { &self.own };
-        let program = &engine[usize::from(build.is_wasm)];
-        let mut command = command::new(if build.is_wasm { Path::new("node") } else { program });
-        if build.is_wasm {
-            command.arg(format!("{WORKLOADS}/run.mjs")).arg(program);
-        }
+        let mut command = match build {
+            Build::Native => command::new(&self.native),
+            Build::Wasm => {
+                let mut node = command::new("node");
+                node.arg(format!("{WORKLOADS}/run.mjs")).arg(&self.module);
+                node
+            }
+        };
         command.arg(case);
         command
     }
@@ -48,21 +52,17 @@ pub fn figures(command: &mut Command) -> Result<Vec<(String, f64)>> {
     Ok(output.text.lines().filter_map(|line| figure(line.split_once(' ')?)).collect())
 }
 
-/// Builds the benchmark programs for the current engine and the baseline release.
+/// Builds the benchmark programs for the current engine.
 pub fn build(toolchain: Toolchain) -> Result<Programs> {
     node::ensure()?;
-    let baseline = releases::export_baseline()?;
-    println!("building the workloads against {BASELINE}");
-    Ok(Programs {
-        own: compile(toolchain, workspace::root(), "current")?,
-        baseline: compile(toolchain, &baseline, "baseline")?,
-    })
+    let [native, module] = compile(toolchain, workspace::root(), "current")?;
+    Ok(Programs { native, module })
 }
 
 /// Builds the benchmarks for the current engine and the reference release. Returns the command that compares them.
 pub fn build_comparison(toolchain: Toolchain) -> Result<Command> {
     node::ensure()?;
-    let reference = releases::export_reference()?;
+    let reference = reference_build::export()?;
     println!("building the benchmarks for this engine and {REFERENCE} (the first build takes about 10 min)");
     let mut node = command::new("node");
     node.arg("tests/bench/engine.mjs");

@@ -4,6 +4,8 @@
 //! every figure to the file `REPORT`.
 //!
 //! `bench --time CASE` prints the milliseconds of one simulation, which `clients.mjs` compares with the reference's.
+//!
+//! It does not use clap, because it is also compiled with the reference build's manifests, which lack that crate.
 
 mod measure;
 mod peers;
