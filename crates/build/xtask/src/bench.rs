@@ -12,84 +12,104 @@ mod targets;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 
 use crate::effort::Effort;
 use crate::wasm_target::Toolchain;
 use crate::{command, files, node_suite, site, wasm_target, workspace};
 
-/// The parts that run without an option: what users feel, and the engine's speed and memory. They need only the two
-/// sites, and must together finish in 20 minutes.
-const DEFAULT_PARTS: [&str; 3] = ["--visits", "--smoothness", "--simulation"];
+#[derive(clap::Args, Default, PartialEq)]
+#[command(
+    after_help = "The default is --visits --smoothness --simulation: at most 20 minutes once both sites are built."
+)]
+pub struct Arguments {
+    /// The time until each kind of page is interactive
+    #[arg(long)]
+    visits: bool,
+    /// Long tasks and frame rates
+    #[arg(long)]
+    smoothness: bool,
+    /// The speed and memory of the published engine
+    #[arg(long)]
+    simulation: bool,
+    /// The engine's times, natively and in wasm
+    #[arg(long)]
+    engine_times: bool,
+    /// The same, and the engine's targets for memory and scaling
+    #[arg(long)]
+    engine: bool,
+    /// The partitioners, assignors and clients
+    #[arg(long)]
+    functions: bool,
+    /// The JavaScript API
+    #[arg(long)]
+    api: bool,
+    /// The time for a frame and for a click
+    #[arg(long)]
+    frames: bool,
+    /// The example article
+    #[arg(long)]
+    article: bool,
+    /// The key lab
+    #[arg(long)]
+    keys: bool,
+    /// Every part, which takes a few hours
+    #[arg(long)]
+    all: bool,
+}
 
-/// The option that runs every part, which takes hours.
-const ALL_PARTS: &str = "--all";
+impl Arguments {
+    /// The chosen benchmarks of the published site, each as the name of its report and of its script in `tests/bench`.
+    fn site_scripts(&self) -> Vec<(&'static str, &'static str)> {
+        let is_default = *self == Self::default();
+        let scripts = [
+            (self.visits || is_default, "visits", "visits.mjs"),
+            (self.smoothness || is_default, "smoothness", "smoothness.mjs"),
+            (self.simulation || is_default, "simulation", "simulation.mjs"),
+            (self.api, "failures", "failures.mjs"),
+            (self.api, "workers", "workers.mjs"),
+            (self.api, "identify", "identify.mjs"),
+            (self.api, "logs", "logs.mjs"),
+            (self.frames, "frames", "run.mjs"),
+            (self.frames, "tasks", "tasks.mjs"),
+            (self.frames, "clicks", "clicks.mjs"),
+            (self.article, "article", "article.mjs"),
+            (self.keys, "keys", "keys.mjs"),
+        ];
+        let chosen = scripts.into_iter().filter(|(is_chosen, ..)| *is_chosen || self.all);
+        chosen.map(|(_, name, script)| (name, script)).collect()
+    }
+}
 
-/// The options that benchmark only the engine, and so do not need a build of the site.
-const ON_ENGINE: [&str; 2] = ["--engine", "--engine-times"];
-
-/// The option that benchmarks only the partitioners, the assignors and the simulated clients.
-const ON_FUNCTIONS: &str = "--functions";
-
-/// The benchmarks of the published site. Each entry contains a command-line option, a report name and a script.
-const ON_SITE: [(&str, &str, &str); 12] = [
-    ("--visits", "visits", "tests/bench/visits.mjs"),
-    ("--smoothness", "smoothness", "tests/bench/smoothness.mjs"),
-    ("--simulation", "simulation", "tests/bench/simulation.mjs"),
-    ("--api", "failures", "tests/bench/failures.mjs"),
-    ("--api", "workers", "tests/bench/workers.mjs"),
-    ("--api", "identify", "tests/bench/identify.mjs"),
-    ("--api", "logs", "tests/bench/logs.mjs"),
-    ("--frames", "frames", "tests/bench/run.mjs"),
-    ("--frames", "tasks", "tests/bench/tasks.mjs"),
-    ("--frames", "clicks", "tests/bench/clicks.mjs"),
-    ("--article", "article", "tests/bench/article.mjs"),
-    ("--keys", "keys", "tests/bench/keys.mjs"),
-];
-
-/// Runs the benchmarks. `cargo xtask help` describes the options.
-pub fn run(arguments: &[String]) -> Result<ExitCode> {
-    let parts = chosen_parts(arguments)?;
-    let is_wanted = |option: &str| parts.contains(&option);
+/// Runs the chosen benchmarks. Fails if a target is missed.
+pub fn run(arguments: &Arguments) -> Result<ExitCode> {
     let toolchain = wasm_target::ensure()?;
     std::fs::create_dir_all(folder()).context("cannot create target/bench")?;
     let mut is_met = true;
-    if ON_ENGINE.into_iter().any(is_wanted) {
+    if arguments.all || arguments.engine || arguments.engine_times {
         is_met &= report(&mut programs::build_comparison(toolchain)?, "reference")?;
     }
-    if is_wanted("--engine") {
+    if arguments.all || arguments.engine {
         is_met &= targets::measure(&programs::build(toolchain)?)?;
     }
-    if is_wanted(ON_FUNCTIONS) {
+    if arguments.all || arguments.functions {
         is_met &= functions::measure(toolchain)?;
     }
-    if ON_SITE.iter().any(|(option, ..)| is_wanted(option)) {
-        is_met &= measure_site(toolchain, is_wanted)?;
+    let scripts = arguments.site_scripts();
+    if !scripts.is_empty() {
+        is_met &= measure_site(toolchain, &scripts)?;
     }
     Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Returns the options of the parts to run.
-fn chosen_parts(arguments: &[String]) -> Result<Vec<&str>> {
-    let mut all = [&ON_ENGINE[..], &[ON_FUNCTIONS], &ON_SITE.map(|(option, ..)| option)].concat();
-    all.dedup();
-    match arguments {
-        [] => Ok(DEFAULT_PARTS.into()),
-        [option] if option == ALL_PARTS => Ok(all),
-        [option] if all.contains(&option.as_str()) => Ok(vec![option]),
-        _ => bail!("bench takes one of {ALL_PARTS}, {}; got {arguments:?}", all.join(", ")),
-    }
-}
-
-fn measure_site(toolchain: Toolchain, is_wanted: impl Fn(&str) -> bool) -> Result<bool> {
+fn measure_site(toolchain: Toolchain, scripts: &[(&str, &str)]) -> Result<bool> {
     println!("building the site of this checkout");
     site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
     let reference = reference_build::site(toolchain)?;
     let mut is_met = true;
-    for (_, name, script) in ON_SITE.into_iter().filter(|(option, ..)| is_wanted(option)) {
-        let mut node = node_suite::browser(&[script], &workspace::dist())?;
-        node.env("LOGARIUM_REFERENCE", &reference);
-        is_met &= report(&mut node, name)?;
+    for (name, script) in scripts {
+        let mut node = node_suite::browser(&[&format!("tests/bench/{script}")], &workspace::dist())?;
+        is_met &= report(node.env("LOGARIUM_REFERENCE", &reference), name)?;
     }
     Ok(is_met)
 }
@@ -109,29 +129,26 @@ fn report(script: &mut Command, name: &str) -> Result<bool> {
 
 #[cfg(test)]
 mod tests {
-    use super::{ON_SITE, chosen_parts};
+    use crate::{Task, workspace};
 
-    fn parts(line: &str) -> anyhow::Result<String> {
-        let arguments = Vec::from_iter(line.split_whitespace().map(String::from));
-        Ok(chosen_parts(&arguments)?.join(" "))
+    fn scripts(line: &str) -> Vec<&'static str> {
+        let Task::Bench(arguments) = Task::from_words(line.split(' ')).unwrap() else { panic!("{line}") };
+        arguments.site_scripts().into_iter().map(|(_, script)| script).collect()
     }
 
     #[test]
-    fn the_plain_benchmark_needs_only_the_sites() {
-        for part in parts("").unwrap().split(' ') {
-            assert!(ON_SITE.iter().any(|(option, ..)| *option == part), "{part}");
-        }
+    fn options_replace_the_default_parts() {
+        assert_eq!(scripts("bench"), ["visits.mjs", "smoothness.mjs", "simulation.mjs"]);
+        assert_eq!(scripts("bench --keys --simulation"), ["simulation.mjs", "keys.mjs"]);
+        assert_eq!(scripts("bench --engine-times"), [""; 0]);
     }
 
     #[test]
-    fn each_part_runs_alone_and_with_all_the_others() {
-        let all = parts("--all").unwrap();
-        let expected = "--engine --engine-times --functions --visits --smoothness --simulation --api --frames \
-                        --article --keys";
-        assert_eq!(all, expected);
-        for part in all.split(' ') {
-            assert_eq!(parts(part).unwrap(), part);
+    fn every_part_has_its_script() {
+        let all = scripts("bench --all");
+        assert_eq!(all.len(), 12);
+        for script in all {
+            assert!(workspace::root().join("tests/bench").join(script).is_file(), "{script}");
         }
-        assert!(parts("--frame").unwrap_err().to_string().contains("--frames"));
     }
 }

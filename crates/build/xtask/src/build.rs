@@ -1,17 +1,13 @@
 //! `build`: writes the site to `dist/` and prints its sizes. `site.rs` puts the files together.
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 
 use crate::effort::Effort;
 use crate::{budget, node, npm, progress, site, wasm_target, workspace};
 
 /// Runs `build [--dev]`.
-pub fn run(arguments: &[String]) -> Result<()> {
-    match arguments {
-        [] => progress::during("the build", release).map(drop),
-        [option] if option == "--dev" => progress::during("the build", development),
-        _ => bail!("build takes only --dev"),
-    }
+pub fn run(dev: bool) -> Result<()> {
+    progress::during("the build", || if dev { development() } else { release().map(drop) })
 }
 
 /// Builds the development site, which compiles quickly and has no size budget.

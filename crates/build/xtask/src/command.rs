@@ -186,16 +186,6 @@ pub fn describe(command: &Command) -> String {
     format!("`{text}`")
 }
 
-/// Refuses arguments of a command that takes none.
-pub fn expect_no_arguments(command: &str, arguments: &[String]) -> Result<()> {
-    match arguments.first() {
-        None => Ok(()),
-        Some(first) => {
-            anyhow::bail!("{command} takes no arguments, but got {first:?}; see `cargo xtask help`")
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::find_in;

@@ -2,54 +2,61 @@
 //!
 //! The runner is the `conform` package; this builds and starts it.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::command;
+use crate::{command, workspace};
+
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// Recordings, or folders of them, such as tests/data/recordings
+    #[arg(required = true, value_parser = existing_path)]
+    paths: Vec<PathBuf>,
+    /// Print the results as one JSON document
+    #[arg(long)]
+    json: bool,
+    /// Replay each recording once, with its pinned draw if it has one, as the tests do
+    #[arg(long, conflicts_with = "pin")]
+    no_search: bool,
+    /// Search again, and rewrite the pinned draws of group recordings
+    #[arg(long)]
+    pin: bool,
+}
 
 /// The exit status is the runner's: 1 when any case failed.
-pub fn run(arguments: &[String]) -> Result<ExitCode> {
-    let has_path = arguments.iter().any(|argument| !argument.starts_with("--"));
-    ensure!(has_path, "conform needs at least one file or folder of recordings, such as tests/data/recordings");
+pub fn run(arguments: &Arguments) -> Result<ExitCode> {
     let here = std::env::current_dir().context("the current folder is gone")?;
-    let mut resolved = Vec::new();
-    for argument in arguments {
-        resolved.push(if argument.starts_with("--") { argument.clone() } else { existing_path(&here, argument)? });
-    }
     let mut runner = command::cargo();
     // Paths are the caller's: cargo finds the workspace by its manifest, the runner starts where the caller is.
     runner
         .current_dir(here)
         .args(["run", "--quiet", "--release", "--package", "conform", "--manifest-path"])
-        .arg(PathBuf::from(crate::workspace::root()).join("Cargo.toml"))
+        .arg(workspace::root().join("Cargo.toml"))
         .arg("--")
-        .args(resolved);
+        .args(arguments.json.then_some("--json"))
+        .args(arguments.no_search.then_some("--no-search"))
+        .args(arguments.pin.then_some("--pin"))
+        .args(&arguments.paths);
     let status = command::status(&mut runner)?;
     Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Checks that a path exists. The released path `tests/conformance` is an alias of `tests/data/recordings`.
-fn existing_path(here: &Path, path: &str) -> Result<String> {
-    let aliased = path.rsplit_once("conformance").map(|(before, after)| format!("{before}data/recordings{after}"));
-    std::iter::once(path.to_owned())
-        .chain(aliased)
-        .find(|path| here.join(path).exists())
-        .with_context(|| format!("there is no {path}: conform takes files and folders of recordings"))
+/// Reports a wrong path at once, because the runner takes minutes to compile.
+fn existing_path(text: &str) -> Result<PathBuf> {
+    let path = PathBuf::from(text);
+    ensure!(path.exists(), "there is no {text}: conform takes recordings, such as those in tests/data/recordings");
+    Ok(path)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::existing_path;
-    use crate::workspace;
+    use crate::Task;
 
     #[test]
-    fn the_released_path_leads_to_the_recordings() {
-        let find = |path| existing_path(workspace::root(), path);
-        assert_eq!(find("tests/conformance").unwrap(), "tests/data/recordings");
-        assert_eq!(find("./tests/conformance/share").unwrap(), "./tests/data/recordings/share");
-        assert_eq!(find("tests/data/recordings").unwrap(), "tests/data/recordings");
-        assert!(find("tests/conformance/missing").is_err());
+    fn a_missing_path_is_named() {
+        let error = Task::from_words(["conform", "tests/missing"]).err().unwrap().to_string();
+        assert!(error.contains("there is no tests/missing"), "{error}");
     }
 }

@@ -8,8 +8,7 @@ use crate::{binary, command, npm};
 const SCRIPT: &str = "crates/build/xtask/scripts/licenses/generate.mjs";
 
 /// Collects the notices of the bundled crates, fonts and npm packages.
-pub fn run(arguments: &[String]) -> Result<()> {
-    command::expect_no_arguments("licenses", arguments)?;
+pub fn run() -> Result<()> {
     npm::ensure_dev_packages()?;
     let standard_texts = npm::modules_folder("spdx-license-list")?;
     command::run(command::new("node").arg(SCRIPT).arg(binary::bundle_licenses()?).arg(standard_texts))?;

@@ -42,105 +42,180 @@ mod wasm;
 mod wasm_target;
 mod workspace;
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
+use clap::Parser;
 
-const HELP: &str = "\
-Usage: cargo xtask COMMAND
-
-  serve [--port N]    Serve a development build and reload the page after every edit.
-                      Needs neither Node nor a browser.
-  build               Build the optimized site into dist/ and print its sizes.
-  build --dev         Build the development site into target/dev/.
-  shots [LESSON...]   Draw lesson steps on a contact sheet, without building wasm.
-  pictures [--dev] [NAME...]
-                      Regenerate the pictures in docs/ from dist/, or from the development build.
-  test                Run every check, with a tenth of the random seeds. This is what CI runs.
-  test native --all-seeds
-                      Run the Rust tests with all their random seeds.
-  test --quick        Run the checks that untested edits can affect, without the release build.
-  test STAGE... [--dev] [FILTER...] [-- ARGUMENT...]
-                      Run some stages: format, scripts, lints, docs, native, types, site, \"web lints\",
-                      trunk, wasm, outside, released, package, browser, firefox, webkit. --dev tests
-                      the development build instead of dist/. A FILTER selects tests by name.
-                      ARGUMENTs go to the stage's test runner.
-  test hosts          Build and open the examples for MkDocs and other hosts. Not part of the full test.
-  bench               Compare first visits, long tasks, frame rates and the engine's speed and memory with the
-                      last release. This takes at most 20 minutes once both sites are built.
-  bench [--visits | --smoothness | --simulation]
-                      Run one of those three parts.
-  bench [--engine | --engine-times | --functions | --api | --frames | --article | --keys]
-                      Measure the engine's targets, its times, the partitioners, assignors and clients,
-                      the JavaScript API, frames, the example article or the key lab.
-  bench --all         Run every part (a few hours).
-  fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
-                      --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
-                      --jobs N uses N processes.
-  conform PATH...     Replay recordings of real brokers and clients and count the matches.
-                      --pin rewrites the pinned draws of group recordings. --json prints JSON.
-  mutants [--all]     Check that deliberately broken engines fail the group recordings.
-  differential [--client java|librdkafka|share] [--sequences N] [--seed N] [--no-shrink] [--record FILE...]
-                      Compare the simulator with a real Kafka on random sequences. Needs Maven and a JDK.
-                      It runs 100 by default. Seeds count up from --seed, or from the clock.
-                      --libraries records the client libraries again. Also: --kind, --reruns, --at-once, --folder.
-  types               Regenerate web/logarium.d.ts and the JSON Schemas from the Rust types.
-  licenses            Regenerate static/licenses.txt after a bundled dependency or font has changed.
-  setup               Install every tool now, so that later commands need no network.
-  clean [--tools]     Delete build output. With --tools, also delete the installed tools.
-  pages DIR           Write the site into DIR. Trunk calls this.
-  help                Show this text.
-
+const AFTER_HELP: &str = "\
 Environment:
-  LOGARIUM_TOOLS            Where tools are kept. The default is the user's cache folder.
-  LOGARIUM_WASM_TOOLCHAIN   Where the wasm target comes from: rustup or debian.
-  LOGARIUM_PREBUILT_SITE    A built site, which `pages` copies instead of building one.
+  LOGARIUM_TOOLS           Where tools are kept. The default is the user's cache folder
+  LOGARIUM_WASM_TOOLCHAIN  Where the wasm target comes from: rustup or debian
+  LOGARIUM_PREBUILT_SITE   A built site, which `pages` copies instead of building one
 
+`cargo xtask COMMAND --help` lists a command's options.
 docs/reference/performance.md has the build times. See docs/contributing/development.md for details.";
 
+/// Builds, serves, tests and measures Logarium
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask", after_help = AFTER_HELP)]
+enum Task {
+    /// Serve a development build and reload the page after every edit. Needs neither Node nor a browser
+    Serve(serve::Arguments),
+    /// Build the optimized site into dist/ and print its sizes
+    Build {
+        /// Build the development site into target/dev/ instead
+        #[arg(long)]
+        dev: bool,
+    },
+    /// Draw lesson steps on a contact sheet, without building wasm
+    Shots(Forwarded),
+    /// Regenerate the pictures in docs/ from dist/
+    Pictures {
+        /// Use the development build instead
+        #[arg(long)]
+        dev: bool,
+        /// Regenerate only these pictures
+        names: Vec<String>,
+    },
+    /// Run every check as CI does, or some stages, or with --quick the checks that your edits can affect
+    Test(test::Arguments),
+    /// Compare first visits, long tasks, frame rates and the engine's speed and memory with the reference build
+    Bench(bench::Arguments),
+    /// Run random commands, scenarios and faults on all cores
+    Fuzz(fuzz::Arguments),
+    /// Replay recordings of real brokers and clients and count the matches
+    Conform(conform::Arguments),
+    /// Check that deliberately broken engines fail the group recordings
+    Mutants {
+        /// Search every recording that differs, instead of a sample
+        #[arg(long)]
+        all: bool,
+    },
+    /// Compare the simulator with a real Kafka on random sequences. Needs Maven and a JDK
+    Differential(Forwarded),
+    /// Regenerate web/logarium.d.ts and the JSON Schemas from the Rust types
+    Types,
+    /// Regenerate static/licenses.txt after a bundled dependency or font has changed
+    Licenses,
+    /// Install every tool now, so that later commands need no network
+    Setup,
+    /// Delete build output
+    Clean {
+        /// Also delete the installed tools
+        #[arg(long)]
+        tools: bool,
+    },
+    /// Write the site into a folder. Trunk calls this
+    Pages {
+        /// The default is $TRUNK_STAGING_DIR
+        folder: Option<PathBuf>,
+    },
+    #[command(name = test::timings::RUNNER, hide = true)]
+    RunTimed(Forwarded),
+    #[cfg(target_os = "linux")]
+    #[command(name = orphans::ADOPTER, hide = true)]
+    RunAdopting(Forwarded),
+}
+
+// The arguments of another program, which also answers `--help`.
+#[derive(clap::Args)]
+#[command(disable_help_flag = true)]
+struct Forwarded {
+    /// Run the command with --help to list them
+    #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+    arguments: Vec<String>,
+}
+
 fn main() -> ExitCode {
-    let arguments: Vec<String> = std::env::args().skip(1).collect();
-    match run(&arguments) {
-        Ok(code) => code,
-        Err(error) => {
-            eprintln!("error: {error:#}");
-            ExitCode::FAILURE
-        }
+    let arguments: Vec<String> = std::env::args().collect();
+    let result = match arguments.as_slice() {
+        [_, program, rest @ ..] if compiler::is_compiler(program) => compiler::run(program, rest),
+        _ => run(Task::parse()),
+    };
+    result.unwrap_or_else(|error| {
+        eprintln!("error: {error:#}");
+        ExitCode::FAILURE
+    })
+}
+
+fn run(task: Task) -> Result<ExitCode> {
+    if task.needs_c_compiler() {
+        system::ensure_c_compiler()?;
+    }
+    match task {
+        Task::Serve(arguments) => serve::run(arguments)?,
+        Task::Build { dev } => build::run(dev)?,
+        Task::Shots(forwarded) => return shots::run(&forwarded.arguments),
+        Task::Pictures { dev, names } => pictures::run(dev, &names)?,
+        Task::Test(arguments) => return test::run(arguments),
+        Task::Bench(arguments) => return bench::run(&arguments),
+        Task::Fuzz(arguments) => return fuzz::run(&arguments),
+        Task::Conform(arguments) => return conform::run(&arguments),
+        Task::Mutants { all } => return mutants::run(all),
+        Task::Differential(forwarded) => return differential::run(&forwarded.arguments),
+        Task::Types => types::run()?,
+        Task::Licenses => licenses::run()?,
+        Task::Setup => setup::run()?,
+        Task::Clean { tools } => clean::run(tools)?,
+        Task::Pages { folder } => site::run(folder)?,
+        Task::RunTimed(forwarded) => return test::timings::run_program(&forwarded.arguments),
+        #[cfg(target_os = "linux")]
+        Task::RunAdopting(forwarded) => return orphans::run(&forwarded.arguments),
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+impl Task {
+    fn needs_c_compiler(&self) -> bool {
+        matches!(
+            self,
+            Self::Serve(_)
+                | Self::Build { .. }
+                | Self::Shots(_)
+                | Self::Pictures { .. }
+                | Self::Test(_)
+                | Self::Bench(_)
+                | Self::Fuzz(_)
+                | Self::Conform(_)
+                | Self::Mutants { .. }
+                | Self::Differential(_)
+        )
+    }
+
+    /// Parses the words that follow `cargo xtask`.
+    #[cfg(test)]
+    fn from_words<'a>(words: impl IntoIterator<Item = &'a str>) -> Result<Self> {
+        Ok(Self::try_parse_from(std::iter::once("xtask").chain(words))?)
     }
 }
 
-fn run(arguments: &[String]) -> Result<ExitCode> {
-    let (name, rest) = match arguments.split_first() {
-        Some((name, rest)) => (name.as_str(), rest),
-        None => ("help", &[][..]),
-    };
-    if ["serve", "build", "shots", "pictures", "test", "bench", "fuzz", "conform", "mutants", "differential"]
-        .contains(&name)
-    {
-        system::ensure_c_compiler()?;
+#[cfg(test)]
+mod tests {
+    use super::Task;
+
+    #[test]
+    fn the_commands_take_their_documented_options() {
+        let lines = "serve --port 9000 --poll; build --dev; pictures a --dev b; mutants --all; clean --tools; pages; \
+                     pages out; conform --pin . --json; fuzz --only pictures --case a --seeds 1 --from 2 --jobs 3";
+        for line in lines.split(';') {
+            assert!(Task::from_words(line.split_whitespace()).is_ok(), "{line}");
+        }
+        for line in ["serve --port 0", "types now", "conform --json", "biuld"] {
+            assert!(Task::from_words(line.split(' ')).is_err(), "{line}");
+        }
     }
-    match name {
-        "serve" => serve::run(rest)?,
-        "build" => build::run(rest)?,
-        "shots" => return shots::run(rest),
-        "pictures" => pictures::run(rest)?,
-        "test" => return test::run(rest),
-        "bench" => return bench::run(rest),
-        "fuzz" => return fuzz::run(rest),
-        "conform" => return conform::run(rest),
-        "mutants" => return mutants::run(rest),
-        "differential" => return differential::run(rest),
-        "types" => types::run(rest)?,
-        "licenses" => licenses::run(rest)?,
-        "setup" => setup::run(rest)?,
-        "clean" => clean::run(rest)?,
-        "pages" => site::run(rest)?,
-        test::timings::RUNNER => return test::timings::run_program(rest),
-        #[cfg(target_os = "linux")]
-        orphans::ADOPTER => return orphans::run(rest),
-        "help" | "--help" | "-h" => println!("{HELP}"),
-        program if compiler::is_compiler(program) => return compiler::run(program, rest),
-        other => bail!("unknown command {other:?}; see `cargo xtask help`"),
+
+    #[test]
+    fn another_programs_arguments_are_forwarded_unchanged() {
+        for line in ["shots --help", "differential --record - --seed 1", "run-timed program -h -- --exact a"] {
+            let words = Vec::from_iter(line.split(' '));
+            let task = Task::from_words(words.clone()).unwrap();
+            let (Task::Shots(forwarded) | Task::Differential(forwarded) | Task::RunTimed(forwarded)) = task else {
+                panic!("{line}")
+            };
+            assert_eq!(forwarded.arguments, words[1..]);
+        }
     }
-    Ok(ExitCode::SUCCESS)
 }

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::{command, files, workspace};
@@ -29,12 +29,8 @@ struct Mutant {
 }
 
 /// The exit status is 1 if a mutant passes every recording that was searched.
-pub fn run(arguments: &[String]) -> Result<ExitCode> {
-    let sample = match arguments {
-        [] => SAMPLE,
-        [option] if option == "--all" => usize::MAX,
-        _ => bail!("the only option of mutants is --all"),
-    };
+pub fn run(all: bool) -> Result<ExitCode> {
+    let sample = if all { usize::MAX } else { SAMPLE };
     let mutants = read_mutants()?;
     let runner = build(&mutants)?;
     let folders = FOLDERS.map(|folder| workspace::root().join("tests/data/recordings").join(folder));

@@ -9,12 +9,11 @@ mod http;
 mod live;
 mod watch;
 
-use std::io::BufReader;
-use std::net::{TcpListener, TcpStream};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
+use tiny_http::{Request, Server};
 
 use crate::effort::Effort;
 use crate::steps::{Reporter, Step};
@@ -23,16 +22,27 @@ use checklist::Checklist;
 use live::Live;
 use watch::{Kind, Watcher};
 
-const DEFAULT_PORT: u16 = 8080;
 /// How many further ports to try if the requested port is in use.
 const PORTS_TRIED: u16 = 50;
 /// The minimum interval between progress messages in the terminal during the first build.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(3);
 
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// The port on 127.0.0.1. If it is taken, the next free one is used
+    #[arg(long, value_name = "N", default_value_t = 8080, value_parser = clap::value_parser!(u16).range(1..))]
+    port: u16,
+    /// Look for edits once a second, for network folders and others that report no file events
+    #[arg(long)]
+    poll: bool,
+}
+
 /// Serves a progress page during the first build, and then serves the site until the process is stopped.
-pub fn run(arguments: &[String]) -> Result<()> {
-    let wanted = port(arguments)?;
-    let (listener, port) = listen(wanted)?;
+pub fn run(Arguments { port: wanted, poll }: Arguments) -> Result<()> {
+    // The watchers start first, so that they notice edits made during the first build.
+    let code = Watcher::new(workspace::root(), Kind::Code, poll)?;
+    let assets = Watcher::new(workspace::root(), Kind::Assets, poll)?;
+    let (server, port) = listen(wanted)?;
     if port != wanted {
         println!("port {wanted} is taken");
     }
@@ -40,26 +50,24 @@ pub fn run(arguments: &[String]) -> Result<()> {
     println!("Logarium is at {address} (press Ctrl+C to stop). The page shows the build until the site is ready.");
     let live = &Live::new(workspace::root().join("target").join("serve"));
     thread::scope(|scope| {
-        scope.spawn(|| answer_all(listener.incoming().flatten(), live));
-        // The watchers start first, so that they notice edits made during the first build.
-        let mut code = Watcher::new(workspace::root(), Kind::Code);
-        let mut assets = Watcher::new(workspace::root(), Kind::Assets);
+        scope.spawn(|| answer_all(server.incoming_requests(), live));
         if compile_with_progress(live) {
             println!("The site is ready at {address} and reloads after every edit.");
         } else {
             println!("The build failed. Fix the error and save, or restart the server.");
         }
-        scope.spawn(move || after_every_edit(&mut code, || compile(live)));
-        after_every_edit(&mut assets, || live.refresh());
+        scope.spawn(move || after_every_edit(&code, || compile(live)));
+        after_every_edit(&assets, || live.refresh());
     });
     Ok(())
 }
 
-fn answer_all(connections: impl Iterator<Item = TcpStream>, live: &Live) {
+/// Gives each request a thread, so that an open event stream holds up no other request.
+fn answer_all(requests: impl Iterator<Item = Request>, live: &Live) {
     thread::scope(|scope| {
-        for connection in connections {
+        for request in requests {
             // A browser may close a connection at any time, so errors are not reported.
-            scope.spawn(move || http::answer(BufReader::new(&connection), &connection, live).ok());
+            scope.spawn(move || http::answer(request, live).ok());
         }
     });
 }
@@ -80,9 +88,8 @@ fn compile_with_progress(live: &Live) -> bool {
 }
 
 /// Calls `update` after each file change. `update` returns whether the site was updated successfully.
-fn after_every_edit(watcher: &mut Watcher, update: impl Fn() -> bool) {
-    loop {
-        let file = watcher.wait();
+fn after_every_edit(watcher: &Watcher, update: impl Fn() -> bool) {
+    while let Some(file) = watcher.wait() {
         let start = Instant::now();
         if update() {
             println!("{} changed: updated in {:.1} s", file.display(), start.elapsed().as_secs_f64());
@@ -97,21 +104,11 @@ fn compile(live: &Live) -> bool {
     live.compiled(toolchain.and_then(|toolchain| wasm::build(toolchain, Effort::Develop, reporter)))
 }
 
-fn port(arguments: &[String]) -> Result<u16> {
-    match arguments {
-        [] => Ok(DEFAULT_PORT),
-        [option, value] if option == "--port" => {
-            value.parse().with_context(|| format!("--port {value}: expected a number from 1 to 65535"))
-        }
-        _ => bail!("serve takes only --port N"),
-    }
-}
-
 /// Listens on the requested port, or on the next free port if it is in use.
-fn listen(wanted: u16) -> Result<(TcpListener, u16)> {
+fn listen(wanted: u16) -> Result<(Server, u16)> {
     for port in wanted..=wanted.saturating_add(PORTS_TRIED) {
-        if let Ok(listener) = TcpListener::bind(("127.0.0.1", port)) {
-            return Ok((listener, port));
+        if let Ok(server) = Server::http(("127.0.0.1", port)) {
+            return Ok((server, port));
         }
     }
     bail!("no port from {wanted} to {} is free: choose one with --port N", wanted.saturating_add(PORTS_TRIED))
@@ -119,21 +116,22 @@ fn listen(wanted: u16) -> Result<(TcpListener, u16)> {
 
 #[cfg(test)]
 mod tests {
-    use std::io::{BufRead, Write};
+    use std::io::{BufRead, BufReader, Write};
+    use std::net::TcpStream;
     use std::sync::Arc;
 
-    use super::{BufReader, Live, Step, TcpListener, TcpStream, answer_all, thread};
+    use super::{Live, Server, Step, answer_all, thread};
     use crate::steps::State;
 
     #[test]
     fn before_the_site_is_built_a_page_gets_the_progress_and_the_error() {
-        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let (address, live) = (listener.local_addr().unwrap(), Arc::new(Live::new("missing".into())));
+        let server = Server::http("127.0.0.1:0").unwrap();
+        let (address, live) = (server.server_addr().to_ip().unwrap(), Arc::new(Live::new("missing".into())));
         let served = Arc::clone(&live);
-        thread::spawn(move || answer_all(listener.incoming().flatten().take(3), &served));
+        thread::spawn(move || answer_all(server.incoming_requests().take(3), &served));
         let get = |path: &str| {
             let mut connection = TcpStream::connect(address).unwrap();
-            write!(connection, "GET {path} HTTP/1.1\r\n\r\n").unwrap();
+            write!(connection, "GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
             BufReader::new(connection).lines().map(Result::unwrap)
         };
         let mut events =

@@ -11,8 +11,7 @@ use crate::{binary, chromium, command, node, npm, progress, system, trunk, wasm_
 type Step = fn() -> Result<String>;
 
 /// Installs and builds what is missing and says where it is.
-pub fn run(arguments: &[String]) -> Result<()> {
-    crate::command::expect_no_arguments("setup", arguments)?;
+pub fn run() -> Result<()> {
     println!("fetching the crates of Cargo.lock (about 1 min the first time)");
     command::run(command::cargo().args(["fetch", "--locked", "--quiet"]))?;
     let steps: [(&str, Step); 10] = [

@@ -15,7 +15,7 @@ pub mod visits;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 
 use crate::effort::Effort;
 use crate::files;
@@ -31,12 +31,9 @@ use visits::Visits;
 pub const PREBUILT: &str = "LOGARIUM_PREBUILT_SITE";
 
 /// `pages [DIR]`: writes the site into a folder. Trunk calls this with its folder and its profile in the environment.
-pub fn run(arguments: &[String]) -> Result<()> {
-    let folder = match arguments {
-        [] => std::env::var_os("TRUNK_STAGING_DIR").context("pages takes a folder, or reads TRUNK_STAGING_DIR")?.into(),
-        [folder] => PathBuf::from(folder),
-        _ => bail!("pages takes one folder"),
-    };
+pub fn run(folder: Option<PathBuf>) -> Result<()> {
+    let of_trunk = std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
+    let folder = folder.or(of_trunk).context("pages takes a folder, or reads TRUNK_STAGING_DIR")?;
     let built = match std::env::var_os(PREBUILT) {
         Some(prebuilt) => PathBuf::from(prebuilt),
         None => build_for_trunk()?,

@@ -30,6 +30,7 @@ use anyhow::Result;
 use crate::snapshot::Snapshot;
 use crate::wasm_target::Toolchain;
 use crate::{compiler, cpu_time, node, progress, reference};
+pub use options::Arguments;
 use options::Options;
 use report::Count;
 use stages::TestStage;
@@ -57,9 +58,9 @@ impl fmt::Display for Outcome {
     }
 }
 
-/// Runs `test`; `Options` describes the arguments.
-pub fn run(arguments: &[String]) -> Result<ExitCode> {
-    let options = Options::parse(arguments, &stages::ALL.map(|stage| stage.name))?;
+/// Runs `test`.
+pub fn run(arguments: Arguments) -> Result<ExitCode> {
+    let options = Options::new(arguments)?;
     // Taken before the tests run, so that an edit made meanwhile still counts as untested.
     let snapshot = (options.stages.is_empty() && !options.dev).then(Snapshot::take).transpose()?;
     let is_full_test = snapshot.is_some() && !options.quick;

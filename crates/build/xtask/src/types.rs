@@ -9,8 +9,7 @@ use anyhow::Result;
 use crate::{command, npm, workspace};
 
 /// Rewrites `web/logarium.d.ts` and the JSON Schemas in `static/`.
-pub fn run(arguments: &[String]) -> Result<()> {
-    crate::command::expect_no_arguments("types", arguments)?;
+pub fn run() -> Result<()> {
     command::run(node()?.arg("tests/types/generate.mjs"))
 }
 

@@ -1,11 +1,12 @@
 //! Answers the development server's requests: the site's files, the reload script and its stream of events.
-//!
-//! Each connection carries one request, so an open event stream never holds up another request.
 
 use std::fs;
-use std::io::{self, BufRead, Write};
+use std::io::{self, Cursor, Write};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+
+use mime_guess::mime;
+use tiny_http::{Header, Method, Request};
 
 use super::live::Live;
 use crate::{site, workspace};
@@ -18,54 +19,39 @@ const WAITING_PAGE: &str = include_str!("waiting.html");
 const TOKENS_PATH: &str = "/__serve/tokens.css";
 /// An idle event stream repeats its last event this often, so that its thread ends after the page is closed.
 const HEARTBEAT: Duration = Duration::from_secs(15);
-/// The most that a request's line and headers may take, in bytes.
-const REQUEST_LIMIT: u64 = 1 << 20;
 
-struct Response {
-    status: &'static str,
-    headers: Vec<(&'static str, String)>,
-    body: Vec<u8>,
-}
+type Response = tiny_http::Response<Cursor<Vec<u8>>>;
 
-impl Response {
-    fn content(file: &Path, body: Vec<u8>) -> Self {
-        Self { status: "200 OK", headers: vec![("Content-Type", content_type(file).into())], body }
-    }
-
-    fn error(status: &'static str, message: &str) -> Self {
-        Self { status, ..Self::content(Path::new("error.txt"), format!("{message}\n").into()) }
-    }
-
-    fn not_found() -> Self {
-        Self::error("404 Not Found", "Not found.")
-    }
-
-    fn head(&self) -> String {
-        let headers: String = self.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
-        let (status, length) = (self.status, self.body.len());
-        format!(
-            "HTTP/1.1 {status}\r\n{headers}Content-Length: {length}\r\nCache-Control: no-store\r\nConnection: close\r\n\r\n"
-        )
-    }
-}
-
-/// Reads one request and answers it. For the event stream, this returns only when the page has gone.
-pub fn answer(request: impl BufRead, mut out: impl Write, live: &Live) -> io::Result<()> {
-    let lines = request.take(REQUEST_LIMIT).lines().take_while(|line| !line.as_ref().is_ok_and(String::is_empty));
-    let head: Vec<String> = lines.collect::<io::Result<_>>()?;
-    let mut words = head.first().into_iter().flat_map(|line| line.split(' '));
-    let (method, path) = (words.next(), words.next().and_then(|url| url.split('?').next()));
-    let response = match (method, path) {
-        (Some("GET"), Some(EVENTS_PATH)) => return stream_events(out, live),
-        (Some("GET" | "HEAD"), Some(SCRIPT_PATH)) => Response::content(Path::new(SCRIPT_PATH), SCRIPT.into()),
-        (Some("GET" | "HEAD"), Some(TOKENS_PATH)) => {
-            Response::content(Path::new(TOKENS_PATH), fs::read(workspace::root().join("web/styles/tokens.css"))?)
+/// Answers one request. For the event stream, this returns only when the page has gone.
+pub fn answer(request: Request, live: &Live) -> io::Result<()> {
+    let path = request.url().split('?').next().unwrap_or_default();
+    let response = match (request.method(), path) {
+        // The body of an ordinary response is buffered, which would hold back the events.
+        (Method::Get, EVENTS_PATH) => return stream_events(request.into_writer(), live),
+        (Method::Get | Method::Head, SCRIPT_PATH) => content(Path::new(SCRIPT_PATH), SCRIPT.into()),
+        (Method::Get | Method::Head, TOKENS_PATH) => {
+            content(Path::new(TOKENS_PATH), fs::read(workspace::root().join("web/styles/tokens.css"))?)
         }
-        (Some("GET" | "HEAD"), Some(path)) => file(path, live),
-        _ => Response::error("501 Not Implemented", "This server answers only GET and HEAD requests."),
+        (Method::Get | Method::Head, path) => file(path, live).unwrap_or_else(|| error(404, "Not found.")),
+        _ => error(501, "This server answers only GET and HEAD requests."),
     };
-    out.write_all(response.head().as_bytes())?;
-    if method == Some("HEAD") { Ok(()) } else { out.write_all(&response.body) }
+    request.respond(response.with_header(header("Cache-Control", "no-store")))
+}
+
+fn content(file: &Path, body: Vec<u8>) -> Response {
+    let kind = mime_guess::from_path(file).first_or_text_plain();
+    let charset = if kind.type_() == mime::TEXT { "; charset=utf-8" } else { "" };
+    let content_type = header("Content-Type", &format!("{kind}{charset}"));
+    // Like a static host, send the length of a large file too.
+    Response::from_data(body).with_header(content_type).with_chunked_threshold(usize::MAX)
+}
+
+fn error(status: u16, message: &str) -> Response {
+    Response::from_string(format!("{message}\n")).with_status_code(status)
+}
+
+fn header(name: &str, value: &str) -> Header {
+    Header::from_bytes(name, value).expect("our headers and those of static/_headers are ASCII")
 }
 
 /// Sends the status as server-sent events, now and after every change.
@@ -77,25 +63,25 @@ fn stream_events(mut out: impl Write, live: &Live) -> io::Result<()> {
         let event =
             serde_json::json!({ "version": status.version.to_string(), "error": status.error(), "steps": steps });
         out.write_all(format!("data: {event}\n\n").as_bytes())?;
+        out.flush()?;
         status = live.next_status(&status, HEARTBEAT);
     }
 }
 
-fn file(path: &str, live: &Live) -> Response {
+/// The response for a file of the site, or `None` if there is no such file.
+fn file(path: &str, live: &Live) -> Option<Response> {
     // Read before the file: if the site changes in between, the page reloads once too often rather than too seldom.
     let version = live.status().version;
     let mut site = live.site();
-    let Some(file) = locate(&site.folder, path) else {
-        return Response::not_found();
-    };
+    let file = locate(&site.folder, path)?;
     let is_self_contained = site::is_self_contained(path.trim_start_matches('/'));
     let is_html = file.extension().is_some_and(|extension| extension == "html");
     let bytes = if !site.is_built {
         is_html.then(|| with_reload_script(WAITING_PAGE, version).into_bytes())
     } else if is_self_contained {
         // Their own policy allows no further script, so they do not reload.
-        if let Err(error) = site.ensure_self_contained_pages() {
-            return Response::error("500 Internal Server Error", &format!("{error:#}"));
+        if let Err(cause) = site.ensure_self_contained_pages() {
+            return Some(error(500, &format!("{cause:#}")));
         }
         fs::read(&file).ok()
     } else if is_html {
@@ -103,12 +89,8 @@ fn file(path: &str, live: &Live) -> Response {
     } else {
         fs::read(&file).ok()
     };
-    let Some(bytes) = bytes else {
-        return Response::not_found();
-    };
-    let mut response = Response::content(&file, bytes);
-    response.headers.extend(site.headers.all().map(|(name, value)| (name, value.to_owned())));
-    response
+    let headers = site.headers.all().map(|(name, value)| header(name, value));
+    Some(headers.fold(content(&file, bytes?), Response::with_header))
 }
 
 /// Adds the reload script to a page. It is a file of the same origin, which the site's policy allows.
@@ -128,35 +110,27 @@ fn locate(folder: &Path, url: &str) -> Option<PathBuf> {
     Some(if path.is_dir() || inside.is_empty() { path.join("index.html") } else { path })
 }
 
-fn content_type(path: &Path) -> &'static str {
-    match path.extension().and_then(|extension| extension.to_str()).unwrap_or_default() {
-        "html" => "text/html; charset=utf-8",
-        "js" | "mjs" => "text/javascript; charset=utf-8",
-        "css" => "text/css; charset=utf-8",
-        "wasm" => "application/wasm",
-        "json" => "application/json",
-        "svg" => "image/svg+xml",
-        "png" => "image/png",
-        "webp" => "image/webp",
-        "webmanifest" => "application/manifest+json",
-        "woff2" => "font/woff2",
-        "csv" => "text/csv; charset=utf-8",
-        _ => "text/plain; charset=utf-8",
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use std::io::{Read, Write};
+    use std::net::TcpStream;
     use std::path::Path;
+    use std::thread;
 
     use super::super::headers::Headers;
     use super::{Live, answer, locate, with_reload_script};
     use crate::workspace;
 
     fn request(line: &str, live: &Live) -> String {
-        let mut response = Vec::new();
-        answer(format!("{line} HTTP/1.1\r\nHost: localhost\r\n\r\n").as_bytes(), &mut response, live).unwrap();
-        String::from_utf8(response).unwrap()
+        let server = tiny_http::Server::http("127.0.0.1:0").unwrap();
+        let mut connection = TcpStream::connect(server.server_addr().to_ip().unwrap()).unwrap();
+        write!(connection, "{line} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
+        let mut response = String::new();
+        thread::scope(|scope| {
+            scope.spawn(|| answer(server.recv().unwrap(), live).unwrap());
+            connection.read_to_string(&mut response).unwrap();
+        });
+        response
     }
 
     #[test]
@@ -165,12 +139,16 @@ mod tests {
         live.site().is_built = true;
         live.site().headers = Headers::parse("/*\n  Access-Control-Allow-Origin: *").unwrap();
         let page = request("GET /?debug", &live);
-        for part in ["200 OK", "text/html", "Access-Control-Allow-Origin: *", "main.js", "reload.js"] {
+        for part in
+            ["200 OK", "text/html; charset=utf-8", "no-store", "Access-Control-Allow-Origin: *", "main.js", "reload.js"]
+        {
             assert!(page.contains(part), "{part} is in {page}");
         }
         assert!(request("GET /__serve/reload.js?version=1", &live).contains("EventSource"));
         assert!(request("HEAD /main.js", &live).ends_with("\r\n\r\n"));
         assert!(request("GET /missing.js", &live).starts_with("HTTP/1.1 404"));
+        assert!(request("GET /styles/tokens.css", &live).contains("Content-Type: text/css"));
+        assert!(request("GET /../Cargo.toml", &live).starts_with("HTTP/1.1 404"));
         assert!(request("POST /", &live).starts_with("HTTP/1.1 501"));
     }
 

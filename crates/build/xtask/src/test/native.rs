@@ -121,8 +121,7 @@ mod tests {
     #[test]
     fn every_fixed_case_always_runs_and_every_seed_on_request() {
         let set_to_all = |line: &str| {
-            let arguments = Vec::from_iter(line.split_whitespace().map(String::from));
-            let cargo = cargo_test(&Options::parse(&arguments, &["native"]).unwrap());
+            let cargo = cargo_test(&Options::parse(line.split_whitespace()).unwrap());
             let variables = cargo.get_envs().filter(|(_, value)| value.is_some_and(|value| value == "all"));
             Vec::from_iter(variables.map(|(name, _)| name.to_owned()))
         };

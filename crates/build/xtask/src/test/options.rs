@@ -2,12 +2,33 @@
 
 use std::path::PathBuf;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, ensure};
 
+use super::stages;
 use crate::workspace;
 
 /// The stages whose tests can be selected with filters.
 const FILTERED: [&str; 7] = ["native", "wasm", "outside", "released", "package", "browser", "hosts"];
+
+#[derive(clap::Args)]
+#[command(after_help = stages::help())]
+pub struct Arguments {
+    /// The stages to run, by default all but `hosts`. After one stage, other words select its tests by name
+    #[arg(value_name = "STAGE|FILTER")]
+    words: Vec<String>,
+    /// Test the development build instead of dist/
+    #[arg(long)]
+    dev: bool,
+    /// Run the Rust tests with all their random seeds, instead of a tenth
+    #[arg(long)]
+    all_seeds: bool,
+    /// Run the checks that untested edits can affect, without the release build
+    #[arg(long, exclusive = true)]
+    quick: bool,
+    /// Arguments for the stage's test runner
+    #[arg(last = true, value_name = "ARGUMENT")]
+    passed_on: Vec<String>,
+}
 
 /// What `cargo xtask test` was asked to do.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -35,36 +56,31 @@ pub struct Options {
 }
 
 impl Options {
-    /// Parses the arguments. A word is a stage if it is one of `stages`, and otherwise a filter.
-    pub fn parse(arguments: &[String], stages: &[&str]) -> Result<Self> {
-        let mut options = Self::default();
-        let mut arguments = arguments.iter();
-        while let Some(argument) = arguments.next() {
-            match argument.as_str() {
-                "--" => options.passed_on.extend(arguments.by_ref().cloned()),
-                "--dev" => options.dev = true,
-                "--all-seeds" => options.all_seeds = true,
-                "--quick" => options.quick = true,
-                flag if flag.starts_with('-') => {
-                    bail!("test has no option {flag}; put options for the test runner after `--`")
-                }
-                name if stages.contains(&name) => options.stages.push(argument.clone()),
-                _ => options.filters.push(argument.clone()),
-            }
-        }
-        let is_only_quick = options == Self { quick: true, ..Self::default() };
-        ensure!(!options.quick || is_only_quick, "--quick chooses its own tests and takes no other arguments");
+    /// Sorts the words into stages and filters, and checks that they fit together.
+    pub fn new(Arguments { words, dev, all_seeds, quick, passed_on }: Arguments) -> Result<Self> {
+        let names = stages::ALL.map(|stage| stage.name);
+        let (stages, filters) = words.into_iter().partition(|word| names.contains(&word.as_str()));
+        let options = Self { stages, filters, dev, all_seeds, quick, passed_on, ..Self::default() };
         let compares_trunk = options.stages.iter().any(|stage| stage == "trunk");
         ensure!(!(options.dev && compares_trunk), "the trunk stage compares release builds and cannot run with --dev");
         if let Some(word) = options.runner_arguments().next() {
             ensure!(
                 matches!(options.stages.as_slice(), [stage] if FILTERED.contains(&stage.as_str())),
                 "test has no stage {word:?}; the stages are {}. To filter tests, name exactly one of {}",
-                stages.join(", "),
+                names.join(", "),
                 FILTERED.join(", ")
             );
         }
         Ok(options)
+    }
+
+    /// Parses the words that follow `cargo xtask test`.
+    #[cfg(test)]
+    pub fn parse<'a>(words: impl IntoIterator<Item = &'a str>) -> Result<Self> {
+        match crate::Task::from_words(std::iter::once("test").chain(words))? {
+            crate::Task::Test(arguments) => Self::new(arguments),
+            _ => unreachable!("the command is `test`"),
+        }
     }
 
     /// The folder of the site under test.
@@ -99,8 +115,7 @@ mod tests {
     use super::Options;
 
     fn parse(arguments: &[&str]) -> anyhow::Result<Options> {
-        let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
-        Options::parse(&arguments, &["format", "web lints", "wasm", "browser"])
+        Options::parse(arguments.iter().copied())
     }
 
     #[test]
@@ -121,7 +136,7 @@ mod tests {
             let error = parse(arguments).unwrap_err().to_string();
             assert!(error.starts_with("test has no stage \"brwser\""), "{error}");
         }
-        assert!(parse(&["--quick", "browser"]).unwrap_err().to_string().contains("no other arguments"));
-        assert!(parse(&["browser", "--headed"]).unwrap_err().to_string().contains("after `--`"));
+        assert!(parse(&["--quick", "browser"]).unwrap_err().to_string().contains("cannot be used with"));
+        assert!(parse(&["browser", "--headed"]).unwrap_err().to_string().contains("-- --headed"));
     }
 }

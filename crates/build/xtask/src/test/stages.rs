@@ -50,6 +50,12 @@ pub const ALL: [TestStage; 17] = [
 /// The stages that test a built site.
 pub const ON_THE_SITE: [&str; 8] = ["wasm", "outside", "released", "package", "browser", "firefox", "webkit", "hosts"];
 
+/// The list of stages for `cargo xtask test --help`.
+pub fn help() -> String {
+    let lines = ALL.map(|stage| format!("\n  {:<11}{}", stage.name, stage.about));
+    format!("Stages:{}", lines.concat())
+}
+
 fn site(options: &Options) -> Result<Count> {
     // If the build fails, later stages must not test the site of an earlier run.
     tool_cache::remove(&options.site())?;

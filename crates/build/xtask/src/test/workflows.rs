@@ -14,7 +14,7 @@ const PACKAGES_OF_IMAGE: [&str; 2] = ["webkit2gtk-driver", "xvfb"];
 fn jobs(workflow: &str) -> Vec<Options> {
     let text = files::read_text(&workspace::root().join(".github/workflows").join(workflow)).unwrap();
     let lines = text.lines().filter_map(|line| line.trim().strip_prefix("arguments: "));
-    lines.map(|line| Options::parse(&words(line), &stages::ALL.map(|stage| stage.name)).unwrap()).collect()
+    lines.map(|line| Options::parse(words(line).iter().map(String::as_str)).unwrap()).collect()
 }
 
 /// Splits at the spaces outside double quotes.
