@@ -11,14 +11,15 @@ use anyhow::{Context, Result, ensure};
 const SOURCES: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Returns the folder for the downloads that all runs share. It is also the default working folder.
-pub fn shared_folder() -> Result<PathBuf> {
-    Ok(Path::new(SOURCES).ancestors().nth(2).context("the workspace has moved")?.join("target/differential"))
+pub fn shared_folder() -> PathBuf {
+    let workspace = Path::new(SOURCES).ancestors().nth(2).expect("this package is two folders below the workspace");
+    workspace.join("target/differential")
 }
 
 /// Compiles a Java class and its dependencies into a working folder, and returns the class path.
 pub fn java(folder: &Path, class: &str) -> Result<OsString> {
     let sources = Path::new(SOURCES).join("java");
-    let (jars, pom) = (shared_folder()?.join("jars"), sources.join("pom.xml"));
+    let (jars, pom) = (shared_folder().join("jars"), sources.join("pom.xml"));
     update(&jars, &|| Ok(fs::read(&pom)?), &|| {
         let mut maven = Command::new("mvn");
         maven.args(["--quiet", "--batch-mode", "dependency:copy-dependencies", "--file"]);
@@ -38,7 +39,7 @@ pub fn java(folder: &Path, class: &str) -> Result<OsString> {
 /// Returns the command that runs a Python recorder in a virtual environment that contains the recorder's packages.
 pub fn python(program: &str) -> Result<[PathBuf; 3]> {
     let sources = Path::new(SOURCES).join("python");
-    let (environment, requirements) = (shared_folder()?.join("venv"), sources.join("requirements.txt"));
+    let (environment, requirements) = (shared_folder().join("venv"), sources.join("requirements.txt"));
     let python = environment.join("bin/python");
     update(&environment, &|| Ok(fs::read(&requirements)?), &|| {
         if !environment.join("bin/pip").exists() {

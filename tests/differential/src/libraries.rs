@@ -19,7 +19,7 @@ const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../data/recording
 /// Makes two recordings of each case whose id contains `filter`. Returns true if, for every case, both recordings match
 /// each other and the simulator.
 pub fn record(options: &Options, filter: &str) -> Result<bool> {
-    let folder = install::shared_folder()?.join("libraries");
+    let folder = install::shared_folder().join("libraries");
     let drivers = read_list("drivers.json")?;
     let mut batches = Vec::new();
     for situation in read_list("situations.json")? {

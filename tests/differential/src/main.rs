@@ -15,20 +15,16 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, ensure};
+use clap::Parser;
 use serde_json::Value;
 
 use kafka::Kafka;
 use kinds::{KINDS, SEEDS_PER_BLOCK};
-use options::{Options, USAGE};
+use options::Options;
 use round::{Round, Tally};
 
 fn main() -> Result<ExitCode> {
-    let arguments: Vec<String> = std::env::args().skip(1).collect();
-    if arguments.iter().any(|argument| argument == "--help" || argument == "-h") {
-        println!("{USAGE}");
-        return Ok(ExitCode::SUCCESS);
-    }
-    let options = Options::parse(&arguments)?;
+    let options = Options::parse();
     for folder in ["recordings", "reruns", "shrunk"].map(|name| options.folder.join(name)) {
         std::fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
     }

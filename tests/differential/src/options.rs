@@ -1,92 +1,72 @@
-//! Parses the command-line options.
+//! The command-line options.
 
 use std::path::PathBuf;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use anyhow::{Context, Result, bail, ensure};
+use clap::builder::RangedU64ValueParser;
 
 use crate::install;
 use crate::kinds::{self, Client, Kind};
 
-pub const USAGE: &str = "usage: cargo xtask differential [OPTION]...
-  --client NAME     java (default), librdkafka or share
-  --kind NAME       run only this kind of sequence, or record with its recorder
-  --sequences N     how many sequences to run (default 100)
-  --seed N          the seed of the first sequence; the others count up from it (default: from the clock)
-  --reruns N        how often to rerun a sequence that differs, to see whether it is a race (default 2)
-  --no-shrink       report differences without shrinking them
-  --at-once N       how many sequences share the cluster, if their kind allows it
-  --folder DIR      where recordings and logs go (default target/differential)
-  --libraries [ID]  record the client libraries again instead, or only the recordings with ID in their name
-  --record FILE...  run the steps in each FILE instead, and write what Kafka did into it;
-                    with -, read lines of file names from standard input, and keep the cluster between them";
-
+/// Compares the simulator with a real Kafka on random sequences
+#[derive(clap::Parser)]
+#[command(bin_name = "cargo xtask differential")]
 pub struct Options {
+    /// The client that runs the sequences
+    #[arg(long, value_name = "NAME", default_value = "java")]
     pub client: Client,
+    /// Run only this kind of sequence, or record with its recorder
+    #[arg(long, value_name = "NAME", value_parser = kinds::named)]
     pub kind: Option<&'static Kind>,
+    /// How many sequences to run
+    #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..))]
     pub sequences: u64,
+    /// The seed of the first sequence. The others count up from it, and the default comes from the clock
+    #[arg(long, value_name = "N", default_value_t = seed_from_clock(), hide_default_value = true)]
     pub seed: u64,
+    /// How often to rerun a sequence that differs, to see whether it is a race
+    #[arg(long, value_name = "N", default_value_t = 2)]
     pub reruns: u64,
-    pub shrinks: bool,
+    /// Report differences without shrinking them
+    #[arg(long)]
+    pub no_shrink: bool,
+    /// How many sequences share the cluster, if their kind allows it
+    #[arg(long, value_name = "N", value_parser = RangedU64ValueParser::<usize>::new().range(1..))]
     pub at_once: Option<usize>,
+    /// Where recordings and logs go
+    #[arg(long, value_name = "DIR", default_value_os_t = install::shared_folder())]
     pub folder: PathBuf,
-    /// Selects the client library tests to record again, by a substring of their names.
+    /// Record the client libraries again instead, or only the recordings with ID in their name
+    #[arg(long, value_name = "ID", num_args = 0..=1, default_missing_value = "", conflicts_with = "record")]
     pub libraries: Option<String>,
+    /// Run the steps in each FILE instead, and write what Kafka did into it. With -, read lines of file names from
+    /// standard input, and keep the cluster between them
+    #[arg(long, value_name = "FILE", num_args = 1..)]
     pub record: Vec<PathBuf>,
 }
 
-impl Options {
-    pub fn parse(arguments: &[String]) -> Result<Options> {
-        let mut options = Options {
-            client: Client::Java,
-            kind: None,
-            sequences: 100,
-            // Multiply by 1,000, so that runs that start a second apart use different seeds for up to 1,000 sequences.
-            seed: SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs() * 1_000,
-            reruns: 2,
-            shrinks: true,
-            at_once: None,
-            folder: install::shared_folder()?,
-            libraries: None,
-            record: Vec::new(),
-        };
-        let mut rest = arguments.iter().peekable();
-        while let Some(option) = rest.next() {
-            let mut value = || rest.next().with_context(|| format!("{option} needs a value\n{USAGE}"));
-            let not_a_number = || format!("{option} needs a whole number\n{USAGE}");
-            match option.as_str() {
-                "--client" => options.client = client(value()?)?,
-                "--kind" => options.kind = Some(kinds::named(value()?)?),
-                "--sequences" => options.sequences = value()?.parse().ok().with_context(not_a_number)?,
-                "--seed" => options.seed = value()?.parse().ok().with_context(not_a_number)?,
-                "--reruns" => options.reruns = value()?.parse().ok().with_context(not_a_number)?,
-                "--no-shrink" => options.shrinks = false,
-                "--at-once" => options.at_once = Some(value()?.parse().ok().with_context(not_a_number)?),
-                "--folder" => options.folder = value()?.into(),
-                "--libraries" => {
-                    options.libraries = Some(rest.next_if(|word| !word.starts_with("--")).cloned().unwrap_or_default());
-                }
-                "--record" => {
-                    options.record.push(value()?.into());
-                    while let Some(file) = rest.next_if(|word| !word.starts_with("--")) {
-                        options.record.push(file.into());
-                    }
-                }
-                _ => bail!("unknown option {option}\n{USAGE}"),
-            }
-        }
-        ensure!(options.sequences > 0, "--sequences must be at least 1");
-        ensure!(options.at_once != Some(0), "--at-once must be at least 1");
-        ensure!(options.libraries.is_none() || options.record.is_empty(), "give either --libraries or --record");
-        Ok(options)
-    }
+/// Runs that start a second apart use different seeds for up to 1,000 sequences.
+fn seed_from_clock() -> u64 {
+    SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs() * 1_000
 }
 
-fn client(name: &str) -> Result<Client> {
-    match name {
-        "java" => Ok(Client::Java),
-        "librdkafka" => Ok(Client::Librdkafka),
-        "share" => Ok(Client::Share),
-        _ => bail!("unknown client {name}; the clients are java, librdkafka and share"),
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+
+    use super::{Options, PathBuf};
+
+    fn parse(line: &str) -> Result<Options, clap::Error> {
+        Options::try_parse_from(format!("differential {line}").split(' '))
+    }
+
+    #[test]
+    fn libraries_take_an_optional_name_and_record_takes_several_files() {
+        assert_eq!(parse("--libraries --no-shrink").unwrap().libraries.unwrap(), "");
+        assert_eq!(parse("--libraries sarama").unwrap().libraries.unwrap(), "sarama");
+        assert_eq!(parse("--record a - --client share").unwrap().record, ["a", "-"].map(PathBuf::from));
+        for line in ["--libraries --record a", "--sequences 0", "--at-once 0", "--kind none"] {
+            assert!(parse(line).is_err(), "{line}");
+        }
     }
 }

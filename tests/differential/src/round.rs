@@ -78,7 +78,7 @@ impl Round<'_> {
         }
         tally.races += found - findings.len();
         tally.differed += findings.len();
-        if self.options.shrinks {
+        if !self.options.no_shrink {
             findings.iter().try_for_each(|finding| self.shrink(kafka, finding))?;
         }
         Ok(())

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::rc::Rc;
 
+use clap::Parser;
 use course::Lesson;
 use engine::{Duration, Scenario, Time};
 use picture::{Picture, Shape, Size, Theme, check};
@@ -16,33 +17,73 @@ use views::{Stage, Subject, View};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-const USAGE: &str = "\
-cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; without a lesson, all of them
-  --act IDS         only these acts, or `main` for the main path
-  --names           also print each step's text, facts, item names and moves
-  --step ID         only these steps (comma-separated)
-  --size NAMES      of laptop, widget, phone, narrow, or WIDTHxHEIGHT (default: laptop,widget,phone)
-  --theme NAME      light or dark (default: both)
-  --moving          also three frames on the way to each step's end
-  --no-text         without any text, to see what the shapes say by themselves
-  --png             also a PNG of the sheet, by way of Chromium
-  --choices         instead, print how many single moves win each goal
-  --previews        instead, update the lessons' durations and thumbnails in static/lessons/previews.json
-  --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME
-                    and --layers NAMES (or none)
-  --figure FILE     figure text, or the logarium fences of a Markdown file, as high as they need to be; with --at
-  --stage KIND      with --figure or --scenario: fill each size as a `page` or a `slide` does, or play the run in the
-                    `playground`; a slide of 960 x 700 leaves 630x320, and the playground at 1920 x 1080 has 1894x904";
-const FLAGS: [&str; 6] = ["choices", "names", "moving", "no-text", "png", "previews"];
-const OPTIONS: [&str; 11] =
-    ["stage", "figure", "act", "layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
 const GAP: f32 = 12.0;
 const CAPTION_HEIGHT: f32 = 60.0;
 
-#[derive(Default)]
+/// Draws lesson steps on a contact sheet, target/shots/LESSON.html, and prints their flaws
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask shots")]
 struct Arguments {
+    /// Shipped lessons or files. The default is all lessons
     lessons: Vec<String>,
-    options: BTreeMap<String, String>,
+    /// Only these acts (comma-separated), or `main` for the main path
+    #[arg(long, value_name = "IDS")]
+    act: Option<String>,
+    /// Only these steps (comma-separated)
+    #[arg(long, value_name = "IDS")]
+    step: Option<String>,
+    /// Also print each step's text, facts, item names and moves
+    #[arg(long)]
+    names: bool,
+    /// Any of laptop, widget, phone, narrow and WIDTHxHEIGHT
+    #[arg(long = "size", value_delimiter = ',', default_value = "laptop,widget,phone", value_parser = size)]
+    sizes: Vec<Size>,
+    /// The default is both
+    #[arg(long, value_parser = ["light", "dark"])]
+    theme: Option<String>,
+    /// Also draw three frames on the way to each step's end
+    #[arg(long)]
+    moving: bool,
+    /// Draw no text, to see what the shapes say by themselves
+    #[arg(long)]
+    no_text: bool,
+    /// Also save a PNG of the sheet, by way of Chromium
+    #[arg(long)]
+    png: bool,
+    /// Instead, print how many single moves win each goal
+    #[arg(long)]
+    choices: bool,
+    /// Instead, update the lessons' durations and thumbnails in static/lessons/previews.json
+    #[arg(long)]
+    previews: bool,
+    /// Draw a shipped scenario or a file instead of a lesson
+    #[arg(long, value_name = "NAME")]
+    scenario: Option<String>,
+    /// The scenario's view
+    #[arg(long, value_name = "ID")]
+    view: Option<String>,
+    /// The item that the scenario's view is about
+    #[arg(long, value_name = "NAME")]
+    focus: Option<String>,
+    /// The scenario's layers (comma-separated), or `none`
+    #[arg(long, value_name = "NAMES")]
+    layers: Option<String>,
+    /// Draw figure text, or the logarium fences of a Markdown file, as high as they need to be
+    #[arg(long, value_name = "FILE")]
+    figure: Option<String>,
+    /// The moment of the figure or the scenario
+    #[arg(long, value_name = "SECONDS")]
+    at: Option<f64>,
+    /// Fill each size with the figure or the scenario as this stage does. A slide of 960 x 700 leaves 630x320, and the
+    /// playground at 1920 x 1080 has 1894x904
+    #[arg(long, value_parser = ["page", "slide", "playground"])]
+    stage: Option<String>,
+}
+
+fn size(name: &str) -> std::result::Result<Size, &'static str> {
+    let typed = || name.split_once('x').and_then(|(x, y)| Some(Size::new(x.parse().ok()?, y.parse().ok()?)));
+    let named = FORMATS.iter().find(|format| format.name == name).map(|format| format.size);
+    named.or_else(typed).ok_or("expected laptop, widget, phone, narrow or WIDTHxHEIGHT")
 }
 
 /// A caption and the pictures beside each other under it.
@@ -52,11 +93,7 @@ struct Row {
 }
 
 fn main() -> std::process::ExitCode {
-    if std::env::args().any(|word| word == "--help") {
-        println!("{USAGE}");
-        return std::process::ExitCode::SUCCESS;
-    }
-    let done = Arguments::parse().and_then(|arguments| arguments.run());
+    let done = Arguments::parse().run();
     done.inspect_err(|error| eprintln!("error: {error}")).map_or(std::process::ExitCode::FAILURE, |()| 0.into())
 }
 
@@ -125,63 +162,34 @@ fn without_text(picture: &Picture) -> Picture {
 }
 
 impl Arguments {
-    fn parse() -> Result<Arguments> {
-        let (mut parsed, mut words) = (Arguments::default(), std::env::args().skip(1));
-        while let Some(word) = words.next() {
-            match word.strip_prefix("--") {
-                None => parsed.lessons.push(word),
-                Some(name) if FLAGS.contains(&name) => drop(parsed.options.insert(name.to_owned(), String::new())),
-                Some(name) if OPTIONS.contains(&name) => {
-                    parsed.options.insert(name.to_owned(), words.next().ok_or(format!("{word} needs a value"))?);
-                }
-                Some(_) => return Err(format!("there is no option {word}\n{USAGE}").into()),
-            }
-        }
-        Ok(parsed)
-    }
-
-    fn get(&self, name: &str) -> Option<&str> {
-        self.options.get(name).map(String::as_str)
-    }
-
-    fn sizes(&self) -> Result<Vec<Size>> {
-        let size = |name: &str| {
-            let typed = || name.split_once('x').and_then(|(x, y)| Some(Size::new(x.parse().ok()?, y.parse().ok()?)));
-            let named = FORMATS.iter().find(|format| format.name == name).map(|format| format.size);
-            named.or_else(typed).ok_or_else(|| format!("there is no size {name}\n{USAGE}").into())
-        };
-        self.get("size").unwrap_or("laptop,widget,phone").split(',').map(size).collect()
-    }
-
-    fn themes(&self) -> Result<Vec<Theme>> {
-        match self.get("theme") {
-            None => Ok(vec![Theme::Light, Theme::Dark]),
-            Some("light") => Ok(vec![Theme::Light]),
-            Some("dark") => Ok(vec![Theme::Dark]),
-            Some(other) => Err(format!("the theme is light or dark, not {other}").into()),
+    fn themes(&self) -> Vec<Theme> {
+        match self.theme.as_deref() {
+            None => vec![Theme::Light, Theme::Dark],
+            Some("light") => vec![Theme::Light],
+            Some(_) => vec![Theme::Dark],
         }
     }
 
     fn run(&self) -> Result<()> {
-        if let Some(name) = self.get("scenario") {
+        if let Some(name) = self.scenario.as_deref() {
             let stem = Path::new(name).file_stem().unwrap_or_default().to_string_lossy();
             return self.write(&stem, &self.scenario_rows(name)?);
         }
-        if let Some(name) = self.get("figure") {
+        if let Some(name) = self.figure.as_deref() {
             let stem = Path::new(name).file_stem().unwrap_or_default().to_string_lossy();
             return self.write(&stem, &self.figure_rows(&fs::read_to_string(name)?)?);
         }
         let index = course::Index::from_json(&fs::read_to_string(root().join("static/lessons/index.json"))?)?;
         let all = index.built().map(|(_, entry)| entry.slug.clone()).collect();
         let names = if self.lessons.is_empty() { &all } else { &self.lessons };
-        if self.get("previews").is_some() {
+        if self.previews {
             // The tests of `practice` draw those of the incidents.
             let is_lesson = |slug: &&String| index.entry(slug).is_none_or(|entry| entry.incident.is_none());
             return update_previews(&Vec::from_iter(names.iter().filter(is_lesson).cloned()));
         }
         for name in names {
             let lesson = Lesson::from_toml(&read("lessons", name)?)?;
-            if self.get("choices").is_some() {
+            if self.choices {
                 player::census(&opening(lesson)?)?.iter().for_each(|goal| println!("{name}/{goal}"));
             } else {
                 player::course_flaws(&lesson, &index).iter().for_each(|flaw| println!("{flaw}"));
@@ -193,7 +201,7 @@ impl Arguments {
 
     fn drawn(&self, frame: Option<&Rc<Picture>>, player: &Player, size: Size, theme: Theme) -> (Size, String) {
         let document = match frame {
-            Some(frame) if self.get("no-text").is_some() => picture::svg(&without_text(frame), theme),
+            Some(frame) if self.no_text => picture::svg(&without_text(frame), theme),
             Some(frame) => self.magnified(frame, size, theme).1,
             None => player.clone().svg(size, theme),
         };
@@ -202,7 +210,7 @@ impl Arguments {
 
     /// The picture that a page would lay out for a box of this size. `None` without the option `--stage`.
     fn on_stage(&self, player: &Player, size: Size) -> Option<Picture> {
-        let kind = self.get("stage")?;
+        let kind = self.stage.as_deref()?;
         let mut staged = player.clone();
         if kind == "playground" {
             staged = Player::of_timelines(player.runs.timelines().to_vec());
@@ -218,7 +226,7 @@ impl Arguments {
     /// The document of a picture. On a stage, it is magnified to the size of the stage.
     fn magnified(&self, picture: &Picture, stage: Size, theme: Theme) -> (Size, String) {
         let document = picture::svg(picture, theme);
-        if self.get("stage").is_none() {
+        if self.stage.is_none() {
             return (picture.size, document);
         }
         let Size { width, height } = stage;
@@ -226,20 +234,18 @@ impl Arguments {
     }
 
     fn scenario_rows(&self, name: &str) -> Result<Vec<Row>> {
-        let view = self.get("view").map(|id| View::from_id(id).ok_or(format!("there is no view {id}"))).transpose()?;
+        let view =
+            self.view.as_deref().map(|id| View::from_id(id).ok_or(format!("there is no view {id}"))).transpose()?;
         let opening = Opening::new(Rc::new(Lesson::around(name)), [scenario(name)?].into());
         let (_, mut player) =
-            LessonRunner::open(Opening { view, focus: self.get("focus").map(Into::into), ..opening })?;
-        let layers = self.get("layers").map(|names| names.split(',').map(str::to_owned).collect());
+            LessonRunner::open(Opening { view, focus: self.focus.as_deref().map(Into::into), ..opening })?;
+        let layers = self.layers.as_deref().map(|names| names.split(',').map(str::to_owned).collect());
         player.set_subject(Subject { layers, ..player.subject().clone() });
-        player.seek(
-            Time::ZERO
-                + Duration::parse(&format!("{} ms", (self.get("at").unwrap_or("5").parse::<f64>()? * 1e3).round()))?,
-        );
+        player.seek(Time::ZERO + Duration::parse(&format!("{} ms", (self.at.unwrap_or(5.0) * 1e3).round()))?);
         let mut rows = Vec::new();
-        for theme in self.themes()? {
+        for theme in self.themes() {
             let mut row = Row { caption: player.summary().unwrap_or_default(), pictures: Vec::new() };
-            for size in self.sizes()? {
+            for &size in &self.sizes {
                 let frame = self.on_stage(&player, size).map(Rc::new).or_else(|| player.picture(size));
                 for flaw in frame.iter().filter(|_| rows.is_empty()).flat_map(|frame| check::flaws(frame, &[])) {
                     println!("{} x {}: {flaw}", size.width, size.height);
@@ -253,25 +259,25 @@ impl Arguments {
 
     fn figure_rows(&self, file: &str) -> Result<Vec<Row>> {
         let fences = Vec::from_iter(file.split("```logarium\n").skip(1).filter_map(|rest| rest.split("```").next()));
-        let at = self.get("at").map(str::parse::<f64>).transpose()?.map(|seconds| Time((seconds * 1e6) as u64));
+        let at = self.at.map(|seconds| Time((seconds * 1e6) as u64));
         let mut rows = Vec::new();
         for (number, text) in (1..).zip(if fences.is_empty() { vec![file] } else { fences }) {
             let mut still =
                 Still::new(text, at, None).map_err(|error| format!("figure {number}: {}", error.message))?;
             player::figures::check(text).problems.iter().for_each(|warning| println!("{number}: {warning}"));
-            let mut draw = |size: Size| match self.get("stage") {
+            let mut draw = |size: Size| match self.stage.as_deref() {
                 None => still.picture(size.width, None),
                 Some("playground") => still.player().and_then(|player| self.on_stage(player, size)).unwrap_or_default(),
                 Some(kind) => still.on_stage(Stage { size, is_slide: kind == "slide" }).0,
             };
-            let pictures: Vec<Picture> = self.sizes()?.into_iter().map(&mut draw).collect();
+            let pictures: Vec<Picture> = self.sizes.iter().copied().map(&mut draw).collect();
             for picture in &pictures {
                 let Size { width, height } = picture.size;
                 check::flaws(picture, &[]).iter().for_each(|flaw| println!("{number} at {width} x {height}: {flaw}"));
             }
-            for theme in self.themes()? {
+            for theme in self.themes() {
                 let drawn = |(picture, size): (&Picture, Size)| self.magnified(picture, size, theme);
-                let pictures = pictures.iter().zip(self.sizes()?).map(drawn).collect();
+                let pictures = pictures.iter().zip(self.sizes.iter().copied()).map(drawn).collect();
                 rows.push(Row { caption: text.trim().replace('\n', " / "), pictures });
             }
         }
@@ -279,25 +285,25 @@ impl Arguments {
     }
 
     fn lesson_rows(&self, mut lesson: Lesson) -> Result<Vec<Row>> {
-        if let Some(wanted) = self.get("act") {
+        if let Some(wanted) = self.act.as_deref() {
             lesson.acts.retain(|act| wanted.split(',').any(|id| id == act.id || (id == "main" && !act.deeper)));
         }
-        let (opening, themes) = (opening(lesson)?, self.themes()?);
+        let (opening, themes) = (opening(lesson)?, self.themes());
         let mut rows: BTreeMap<(usize, usize, usize), Row> = BTreeMap::new();
-        for (place, size) in self.sizes()?.into_iter().enumerate() {
+        for (place, size) in self.sizes.iter().copied().enumerate() {
             let others = FORMATS.iter().map(|format| format.size).filter(|other| place == 0 && *other != size);
             for (index, step) in player::review(&opening, size, &others.collect::<Vec<_>>())?.iter().enumerate() {
                 let (page, id) = (&step.page, step.page.step.as_deref().unwrap_or_default());
-                if self.get("step").is_some_and(|wanted| !wanted.split(',').any(|wanted| wanted == id)) {
+                if self.step.as_deref().is_some_and(|wanted| !wanted.split(',').any(|wanted| wanted == id)) {
                     continue;
                 }
                 step.flaws.iter().for_each(|flaw| println!("{id}: {flaw}"));
                 let (seconds, next) = (step.micros as f64 / 1e6, page.next.as_deref().unwrap_or("the end"));
                 let caption = format!("{id} ({seconds:.1} s). {}: {} [{next}]", page.heading, page.text);
-                if place == 0 && self.get("names").is_some() {
+                if place == 0 && self.names {
                     print_names(&caption, step);
                 }
-                let tried = step.moves.iter().take(if self.get("moving").is_some() { usize::MAX } else { 1 });
+                let tried = step.moves.iter().take(if self.moving { usize::MAX } else { 1 });
                 for (number, (name, page, frame)) in tried.enumerate() {
                     let goal = page.goal.clone().unwrap_or_default();
                     let caption = format!("{id} after {name}. {}: {}", goal.task, goal.reply.unwrap_or(goal.text).text);
@@ -305,7 +311,7 @@ impl Arguments {
                     row.pictures.push(self.drawn(Some(frame), &step.player, size, themes[0]));
                 }
                 let last = step.frames.len().saturating_sub(1);
-                for frame in if self.get("moving").is_some() { 0 } else { last }..=last {
+                for frame in if self.moving { 0 } else { last }..=last {
                     for (shade, theme) in themes.iter().enumerate() {
                         let row = rows
                             .entry((index, shade + 1, frame))
@@ -320,10 +326,10 @@ impl Arguments {
 
     fn write(&self, name: &str, rows: &[Row]) -> Result<()> {
         if rows.is_empty() {
-            return Err(format!("{name} has no step {}", self.get("step").unwrap_or_default()).into());
+            return Err(format!("{name} has no step {}", self.step.as_deref().unwrap_or_default()).into());
         }
         let folder = root().join("target/shots");
-        let caption_height = if self.get("no-text").is_some() { 0.0 } else { CAPTION_HEIGHT };
+        let caption_height = if self.no_text { 0.0 } else { CAPTION_HEIGHT };
         let mut html = format!(
             "<!doctype html><meta charset=utf-8><title>Contact sheet</title><link rel=stylesheet href=fonts.css>\
              <style>body{{margin:0 {GAP}px;background:#bbb;font:13px/1.4 'Logarium Inter'}}p{{margin:0;height:{caption_height}px;\
@@ -344,7 +350,7 @@ impl Arguments {
         let sheet = folder.join(format!("{name}.html"));
         fs::write(&sheet, html)?;
         println!("{}", sheet.display());
-        if self.get("png").is_some() { screenshot(&sheet, width, height) } else { Ok(()) }
+        if self.png { screenshot(&sheet, width, height) } else { Ok(()) }
     }
 }
 

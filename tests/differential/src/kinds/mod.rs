@@ -57,7 +57,7 @@ pub struct Sequences {
     pub observed: fn(&Value, &Difference) -> Option<Value>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Client {
     Java,
     Librdkafka,

@@ -10,34 +10,51 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use clap::Parser;
 use fuzz::commands;
 use serde_json::{Value, json};
 use worker::{ENDLESS, KINDS, Worker};
 
-const USAGE: &str = "fuzz takes --seeds N, --from SEED, --only commands|clusters|transactions|groups|code|pictures, \
-                     --jobs N, or --case FILE";
 /// A seed takes a fraction of a second, so one that takes this long is in a loop.
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// The same while such a case is shrunk, which needs many tries.
 const SHRINKING_TIMEOUT: Duration = Duration::from_secs(2);
 
+/// The options of `cargo xtask fuzz`, which describes them.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask fuzz")]
 struct Options {
-    seeds: Range<u64>,
+    #[arg(long, default_value_t = 2_000)]
+    seeds: u64,
+    #[arg(long, default_value_t = 0)]
+    from: u64,
+    #[arg(long, value_parser = KINDS.map(|(kind, _)| kind))]
     only: Option<String>,
-    jobs: u64,
+    #[arg(long, default_value_t = std::thread::available_parallelism().map_or(1, usize::from))]
+    jobs: usize,
+    #[arg(long)]
     case: Option<String>,
+    /// Run jobs for a parent process.
+    #[arg(long, hide = true)]
+    worker: bool,
+}
+
+impl Options {
+    fn seed_range(&self) -> Range<u64> {
+        self.from..self.from.saturating_add(self.seeds)
+    }
 }
 
 fn main() -> ExitCode {
-    let arguments: Vec<String> = std::env::args().skip(1).collect();
-    if arguments == [worker::ARGUMENT] {
+    let options = Options::parse();
+    if options.worker {
         worker::serve();
         return ExitCode::SUCCESS;
     }
-    let counts = options(&arguments).and_then(|options| match &options.case {
+    let counts = match &options.case {
         Some(path) => run_case(path).map(|failed| (1, failed)),
-        None => Ok((options.seeds.end - options.seeds.start, run_seeds(&options))),
-    });
+        None => Ok((options.seed_range().end - options.from, run_seeds(&options))),
+    };
     match counts {
         Ok((total, failed)) => {
             println!("{} passed, {failed} failed", total - failed);
@@ -50,24 +67,6 @@ fn main() -> ExitCode {
     }
 }
 
-fn options(arguments: &[String]) -> Result<Options, String> {
-    let (mut from, mut count, mut only, mut case) = (0_u64, 2_000, None, None);
-    let mut jobs = std::thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
-    for pair in arguments.chunks(2) {
-        let [name, value] = pair else { return Err(USAGE.to_string()) };
-        let number = || value.parse::<u64>().map_err(|_| format!("{name} {value}: expected a whole number"));
-        match name.as_str() {
-            "--seeds" => count = number()?,
-            "--from" => from = number()?,
-            "--jobs" => jobs = number()?.max(1),
-            "--only" if KINDS.iter().any(|(kind, _)| kind == value) => only = Some(value.clone()),
-            "--case" => case = Some(value.clone()),
-            _ => return Err(format!("{name} {value}: {USAGE}")),
-        }
-    }
-    Ok(Options { seeds: from..from.saturating_add(count), only, jobs, case })
-}
-
 /// Returns how many cases failed: 0 or 1.
 fn run_case(path: &str) -> Result<u64, String> {
     let text = std::fs::read_to_string(path).map_err(|error| format!("{path}: {error}"))?;
@@ -77,7 +76,7 @@ fn run_case(path: &str) -> Result<u64, String> {
 
 /// Returns how many seeds failed.
 fn run_seeds(options: &Options) -> u64 {
-    let (seeds, failed) = (Mutex::new(options.seeds.clone()), AtomicU64::new(0));
+    let (seeds, failed) = (Mutex::new(options.seed_range()), AtomicU64::new(0));
     let shrunk = Mutex::new(BTreeSet::new());
     let next = || seeds.lock().ok()?.next();
     let work = || {
@@ -100,7 +99,7 @@ fn run_seeds(options: &Options) -> u64 {
         }
     };
     std::thread::scope(|scope| {
-        for _ in 0..options.jobs {
+        for _ in 0..options.jobs.max(1) {
             scope.spawn(work);
         }
     });

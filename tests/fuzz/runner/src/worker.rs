@@ -8,8 +8,6 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-/// The argument that makes the program a worker.
-pub const ARGUMENT: &str = "--worker";
 /// The error of a job that timed out.
 pub const ENDLESS: &str = "it does not end";
 
@@ -81,7 +79,7 @@ impl Drop for Worker {
 
 fn spawn() -> (Child, Receiver<String>) {
     let program = std::env::current_exe().expect("the program knows its path");
-    let child = Command::new(program).arg(ARGUMENT).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
+    let child = Command::new(program).arg("--worker").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
     let mut child = child.expect("a worker starts");
     let output = BufReader::new(child.stdout.take().expect("the worker's output is a pipe"));
     let (sender, lines) = channel();
