@@ -12,8 +12,7 @@ pub mod standstill;
 pub mod timeline;
 
 pub use config::internal_topics::{brokers_needed, replication_config};
-pub use config::network::{drop_response, response_dropped_by};
-pub use config::{application, disk, ignored, pipeline};
+pub use config::{ignored, pipeline};
 pub use controller::placement;
 pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};
 pub use protocol::error::{self, InputError, KafkaError};
@@ -28,7 +27,6 @@ pub use runtime::rng;
 pub use event::{Event, EventKind, Moment, NodeId};
 pub use scenario::Scenario;
 pub use simulation::Simulation;
-pub use simulation::workloads::{resume_sending, resumes_sending};
 pub use timeline::{Observer, Timeline};
 
 /// The configs and error codes of the client libraries.
@@ -59,6 +57,12 @@ pub mod scenario {
     pub use protocol::spec::*;
 
     pub use crate::plan::Plan;
+}
+
+/// The spellings of typed fields and commands as configs, such as `app.commit`, and their conversion.
+pub mod spelling {
+    pub use config::definitions::spellings::*;
+    pub use protocol::spelling::*;
 }
 
 /// The events of share groups and the states of their records.

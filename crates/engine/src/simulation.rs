@@ -128,9 +128,8 @@ impl Simulation {
     /// ```
     pub fn new(scenario: &Scenario) -> Result<Simulation, InputError> {
         let plan = Rc::new(Plan::new(scenario)?);
-        let faults = plan.cluster.network_faults;
         let mut runtime = Runtime {
-            transport: Transport::new(plan.cluster.seed, faults.jitter, faults.loss_per_million),
+            transport: Transport::new(plan.cluster.seed, plan.cluster.jitter, plan.cluster.loss_per_million.into()),
             delay: plan.cluster.delay,
             brokers: plan.cluster.brokers.iter().map(|broker| broker.id).collect(),
             producer_ids: plan.cluster.first_producer_id,

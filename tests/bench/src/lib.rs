@@ -71,9 +71,7 @@ pub fn fill_the_buffer() -> Scenario {
             rate: Some(FILL_RATE),
             ..Workload::default()
         }),
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
+        ..Default::default()
     });
     scenario
 }

@@ -99,15 +99,7 @@ pub(super) fn producer(random: &mut Stream, name: String) -> ProducerSpec {
         }
     }
     let workload = (random.below(4) > 0).then(|| workload(random));
-    ProducerSpec {
-        name,
-        client: client.to_string(),
-        configs,
-        workload,
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
-    }
+    ProducerSpec { name, client: client.to_string(), configs, workload, ..Default::default() }
 }
 
 pub(super) fn workload(random: &mut Stream) -> Workload {

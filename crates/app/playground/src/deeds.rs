@@ -76,6 +76,7 @@ fn deed(state: State<'_>, command: &Command, action: &[Command]) -> Deed {
             Deed::new(format!("sent {record} from {producer} to"), destination, transaction)
         }
         Command::SetWorkload { producer, workload } => Deed::new("made", producer, sending(workload.as_ref())),
+        Command::ResumeWorkload { producer } => Deed::new("made", producer, "resume sending"),
         Command::Seek { consumer, topic, partition, offset } => {
             Deed::new(format!("made {consumer} seek to offset {offset} of"), format!("{topic}-{partition}"), "")
         }
@@ -123,9 +124,6 @@ fn record(key: Option<&str>, value: Option<&str>, value_bytes: Option<u32>) -> S
 /// Says what a producer does with a new workload, to follow "made web-shop".
 fn sending(workload: Option<&Workload>) -> String {
     let Some(workload) = workload else { return "stop sending".to_owned() };
-    if engine::resumes_sending(workload) {
-        return "resume sending".to_owned();
-    }
     let records = match &workload.keys[..] {
         [] if workload.key_pattern.is_some() => "numbered keys".to_owned(),
         [] => "records without keys".to_owned(),

@@ -69,7 +69,7 @@ pub fn retries(scenario: &Scenario, until: Duration) -> Result<Vec<Scripted>, In
                     headers: Vec::new(),
                 };
                 recording.act(&command)?;
-                script.push(Scripted { at: now, command, only: Vec::new() });
+                script.push(Scripted::new(now, None, command));
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use engine::event::{Name, TopicPartition};
 use engine::snapshot::{BrokerState, PartitionSnapshot};
-use engine::{Duration, Scenario, Snapshot, disk, pipeline};
+use engine::{Duration, Scenario, Snapshot, pipeline};
 use serde::{Deserialize, Serialize};
 
 use crate::cue::{Cue, Sighting, ends};
@@ -80,7 +80,7 @@ impl Aim {
         let at = state.moment.time;
         let mut until = at + self.lasts;
         let effect = match self.action {
-            Action::Kill(role) | Action::Stop(role) if disk::is_ephemeral(&scenario.cluster, broker(role)?) => {
+            Action::Kill(role) | Action::Stop(role) if scenario.cluster.is_ephemeral(broker(role)?) => {
                 Effect::LoseDisk(broker(role)?)
             }
             Action::Kill(role) => Effect::Kill(broker(role)?),
@@ -135,7 +135,7 @@ fn broker(role: Role, scenario: &Scenario, state: &Snapshot, partition: &TopicPa
         Role::Leader => (Vec::from_iter(*leader), 0),
         Role::Follower(pick) => (replicas.iter().copied().filter(|id| Some(*id) != *leader).collect(), pick),
         Role::Ephemeral => {
-            (state.brokers.iter().map(|it| it.id).filter(|id| disk::is_ephemeral(&scenario.cluster, *id)).collect(), 0)
+            (state.brokers.iter().map(|it| it.id).filter(|id| scenario.cluster.is_ephemeral(*id)).collect(), 0)
         }
         Role::Coordinator(pick) => {
             let internal = state.topics.iter().filter(|topic| topic.is_internal).flat_map(|topic| &topic.partitions);

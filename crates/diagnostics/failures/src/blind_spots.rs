@@ -4,7 +4,6 @@
 use config_keys::names::{BROKER_SESSION, COMMIT_INTERVAL, REPLICA_LAG, SESSION_TIMEOUT};
 use config_keys::{Configured, Key, OF_READS, OF_WRITES};
 use engine::client::libraries::{Library, caveat};
-use engine::pipeline::TRANSACTIONAL_ID_PREFIX;
 use engine::scenario::ConsumerSpec;
 use engine::{Duration, Scenario};
 
@@ -88,7 +87,7 @@ fn of_consumer(spec: &ConsumerSpec) -> Vec<BlindSpot> {
         too_long(&id("processing"), &of("The time per record"), processing, &OF_READS),
         too_long(&id(SESSION_TIMEOUT), &of(SESSION_TIMEOUT), session, &[Kind::Skipped, Kind::Reprocessed]),
         too_long(&id(COMMIT_INTERVAL), &of(COMMIT_INTERVAL), interval, &[Kind::Skipped]),
-        (spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX) && has_late_polls(spec)).then(|| BlindSpot {
+        (spec.application.is_transactional() && has_late_polls(spec)).then(|| BlindSpot {
             id: id("late-transactional-poll"),
             kinds: vec![Kind::Rebalancing],
             reason: format!(

@@ -3,7 +3,6 @@
 //! With real traffic this eventually happens by chance. The simulated workload is as regular as the timer, so the
 //! commit and the processing overlap only if the consumer starts at the right time.
 
-use engine::application::POLL_AHEAD;
 use engine::client::libraries::Library;
 use engine::scenario::ConsumerSpec;
 use engine::{Duration, Scenario, Time};
@@ -19,7 +18,7 @@ const PROBE_WORK_MAX: u64 = 200_000;
 /// Whether auto-commit continues while the application processes a record.
 pub fn runs_during_work(spec: &ConsumerSpec) -> bool {
     let has_timer = Library::of_consumer(spec.client.as_deref()).commit.has_timer();
-    (has_timer || spec.configs.contains_key(POLL_AHEAD)) && variation::commit_order(spec) == "auto"
+    (has_timer || spec.application.poll_ahead.is_some()) && variation::commit_order(spec) == "auto"
 }
 
 /// A start time that makes a consumer commit while it processes a record. The commit happens at `time`.

@@ -1,12 +1,11 @@
 //! Collects the effective values of the configs that determine which faults a setup survives.
 
 use config_keys::{Configured, Key};
-use engine::application::{COMMIT, OFFSET_STORE, POLL_AHEAD, RESEND, stores_offsets};
 use engine::client::libraries::{CommitStyle, DELIVERY_CONFIGS, Delivery, Library, UNLIMITED, caveat};
 use engine::config_view::ConfigsOf;
-use engine::disk::{EPHEMERAL, is_ephemeral};
-use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX, TRANSACTIONAL_ID_PREFIX, producer_name};
-use engine::scenario::{ConsumerSpec, ProducerSpec};
+use engine::pipeline::producer_name;
+use engine::scenario::{ConsumerSpec, ProducerSpec, Storage};
+use engine::spelling::{COMMIT, OFFSET_STORE, POLL_AHEAD, RESEND, Spelled};
 use engine::{Command, Scenario, Simulation};
 use moves::variation;
 
@@ -55,10 +54,13 @@ impl InEffect {
                 let is_left_out = value == default && is_usual_limit(name, &value);
                 add(name, (!is_left_out).then_some(value.as_str()));
             }
-            add(RESEND, spec.configs.get(RESEND).map(String::as_str));
+            add(RESEND, spec.spelled_config(RESEND).as_deref());
         }
         let state = simulation.snapshot(0);
-        add(STORAGE, state.brokers.iter().any(|it| is_ephemeral(&scenario.cluster, it.id)).then_some(EPHEMERAL));
+        add(
+            STORAGE,
+            state.brokers.iter().any(|it| scenario.cluster.is_ephemeral(it.id)).then_some(Storage::Ephemeral.text()),
+        );
         for topic in state.topics.iter().filter(|topic| !topic.is_internal) {
             add(REPLICATION_FACTOR, Some(&topic.replication_factor.to_string()));
             for entry in simulation.configs(&ConfigsOf::Topic(topic.name.to_string())).unwrap_or_default() {
@@ -67,14 +69,17 @@ impl InEffect {
                 }
             }
         }
-        for spec @ ConsumerSpec { configs, .. } in &scenario.consumers {
-            let given = |name: &str| configs.get(name).map(String::as_str);
+        for spec @ ConsumerSpec { application, .. } in &scenario.consumers {
             add(AUTO_COMMIT, spec.effective(Key::AutoCommit).as_deref());
-            add(AUTO_STORE, has_offset_store(spec).then(|| if stores_offsets(configs) { "false" } else { "true" }));
+            add(
+                AUTO_STORE,
+                has_offset_store(spec).then(|| if application.stores_offsets() { "false" } else { "true" }),
+            );
             for name in [COMMIT, OFFSET_STORE, POLL_AHEAD] {
-                add(name, given(name));
+                add(name, spec.spelled_config(name).as_deref());
             }
-            add("transactions", given(OUTPUT_TOPIC).map(|_| given(TRANSACTIONAL_ID_PREFIX).map_or("off", |_| "on")));
+            let transactions = if application.is_transactional() { "on" } else { "off" };
+            add("transactions", application.is_pipeline().then_some(transactions));
         }
     }
 }
@@ -88,23 +93,14 @@ fn is_usual_limit(name: &str, value: &str) -> bool {
 
 /// Returns the producer of a consume-transform-produce pipeline, or `None` if the consumer has no output topic.
 pub fn pipeline_producer(consumer: &ConsumerSpec) -> Option<ProducerSpec> {
-    consumer.configs.get(OUTPUT_TOPIC)?;
-    let mut configs = Configs::new();
-    for (name, value) in &consumer.configs {
-        let own =
-            if name == TRANSACTIONAL_ID_PREFIX { Some(TRANSACTIONAL_ID) } else { name.strip_prefix(PRODUCER_PREFIX) };
-        configs.extend(own.map(|name| (name.to_owned(), value.clone())));
+    let application = &consumer.application;
+    if !application.is_pipeline() {
+        return None;
     }
+    let mut configs = application.producer_configs.clone();
+    configs.extend(application.transactional_id_prefix.clone().map(|prefix| (TRANSACTIONAL_ID.to_owned(), prefix)));
     let (name, client) = (producer_name(&consumer.name), consumer.client.as_deref().unwrap_or("java").to_owned());
-    Some(ProducerSpec {
-        name,
-        client,
-        configs,
-        workload: None,
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
-    })
+    Some(ProducerSpec { name, client, configs, ..Default::default() })
 }
 
 /// Whether `enable.auto.offset.store` controls which offsets this consumer commits automatically.
@@ -133,9 +129,9 @@ pub fn delivery(spec: &ProducerSpec) -> Delivery {
 /// Whether the consumer can commit a record that it has not processed.
 pub fn commits_early(spec: &ConsumerSpec) -> bool {
     let is_ahead =
-        Library::of_consumer(spec.client.as_deref()).commit.can_skip() || spec.configs.contains_key(POLL_AHEAD);
+        Library::of_consumer(spec.client.as_deref()).commit.can_skip() || spec.application.poll_ahead.is_some();
     match variation::commit_order(spec) {
-        "auto" => is_ahead && !stores_offsets(&spec.configs),
+        "auto" => is_ahead && !spec.application.stores_offsets(),
         order => order == "before",
     }
 }

@@ -1,10 +1,10 @@
 //! Lists the config changes that fix each cause. No fix makes a consumer commit earlier or lowers `acks`.
 //! A finding is a simulated sequence of faults that causes a delivery problem, such as a lost record.
 
-use engine::application::{OFFSET_STORE, POLL_AHEAD};
 use engine::client::libraries::{Acks, Feature, Library, UNLIMITED};
-use engine::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX, producer_name};
+use engine::pipeline::producer_name;
 use engine::scenario::{ConsumerSpec, ProducerSpec};
+use engine::spelling::OFFSET_STORE;
 use moves::variation;
 
 use crate::configs::{InEffect, commits_early, delivery, has_offset_store, poll_size, producers, resets_to_latest};
@@ -63,7 +63,7 @@ pub fn for_client(name: &str, client: &str, finding: &Finding, configs: &InEffec
 }
 
 fn has_pipeline(finding: &Finding) -> bool {
-    finding.replay.scenario.consumers.iter().any(|spec| spec.configs.contains_key(OUTPUT_TOPIC))
+    finding.replay.scenario.consumers.iter().any(|spec| spec.application.is_pipeline())
 }
 
 fn cure(title: &'static str, changes: impl IntoIterator<Item = Change>) -> Cure {
@@ -151,11 +151,10 @@ fn idempotence(spec: &ProducerSpec) -> Cure {
 }
 
 fn of_consumer(name: &str, spec: &ConsumerSpec, kind: Kind) -> Option<Cure> {
-    let has = |config| spec.configs.contains_key(config);
     match name {
         COMMIT_STYLE if matches!(kind, Kind::Duplicated | Kind::Reprocessed) => {
             let is_supported = Library::of_consumer(spec.client.as_deref()).has(Feature::Transactions);
-            (is_supported && has(OUTPUT_TOPIC) && !has(TRANSACTIONAL_ID_PREFIX))
+            (is_supported && spec.application.is_pipeline() && !spec.application.is_transactional())
                 .then(|| cure("use transactions", [worded("transactions", "transactions", "on")]))
         }
         COMMIT_STYLE => commits_early(spec).then(|| later_commit(spec)),
@@ -173,7 +172,7 @@ fn later_commit(spec: &ConsumerSpec) -> Cure {
         let changes = [set("consumer", AUTO_STORE, false), store("storing each offset after processing")];
         return cure("store the offset after processing", changes);
     }
-    let change = if spec.configs.contains_key(POLL_AHEAD) {
+    let change = if spec.application.poll_ahead.is_some() {
         store("commits of processed records only (SmallRye: enable.auto.commit=false)")
     } else if Library::of_consumer(spec.client.as_deref()).name == "Java" {
         worded("commitSync() after processing", COMMIT_STYLE, "after")

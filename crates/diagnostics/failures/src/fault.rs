@@ -1,6 +1,5 @@
 //! The faults that the search injects, and the simulator commands that start and end each fault.
 
-use engine::disk::is_ephemeral;
 use engine::event::Name;
 use engine::scenario::{ProducerSpec, Workload};
 use engine::{Command, NodeId, Scenario, Time};
@@ -125,7 +124,7 @@ impl Effect {
             Effect::Stop(_) => down(Verb::Stop),
             Effect::CutOff { .. } | Effect::DropMessage { .. } => self.links().into_iter().map(cut).collect(),
             Effect::Disconnect(name) => without_recovery(Command::Disconnect { producer: name.to_string() }),
-            Effect::DropResponse(name) => without_recovery(engine::drop_response(name)),
+            Effect::DropResponse(name) => without_recovery(Command::DropResponse { producer: name.to_string() }),
             Effect::Crash(name) => vec![end(Verb::Crash, name)],
             Effect::Freeze(name) => vec![pair([Verb::Freeze, Verb::Unfreeze], Target::Client(name.to_string()))],
             Effect::AddPartition { topic, count } => {
@@ -172,7 +171,7 @@ impl TimedFault {
     /// Whether this fault may be added after the `earlier` faults. A run loses at most one disk, and then has at most
     /// one other fault, because replication guarantees nothing if all three replicas fail.
     pub fn may_follow(&self, earlier: &[TimedFault], scenario: &Scenario) -> bool {
-        let loses_disk = |it: &&TimedFault| it.effect.downed().iter().any(|id| is_ephemeral(&scenario.cluster, *id));
+        let loses_disk = |it: &&TimedFault| it.effect.downed().iter().any(|id| scenario.cluster.is_ephemeral(*id));
         let disks = earlier.iter().chain([self]).filter(loses_disk).count();
         (disks == 0 || disks == 1 && earlier.len() <= 1)
             && earlier.iter().all(|it| it.until <= self.at || !it.effect.overlaps(&self.effect))

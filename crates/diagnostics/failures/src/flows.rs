@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use config_keys::names::{
     GROUP_ID, GROUP_PROTOCOL, INSTANCE_ID, RETENTION_SIZE, RETENTION_TIME, SEGMENT_SIZE, SEGMENT_TIME, TRANSACTIONAL_ID,
 };
-use engine::disk::is_ephemeral;
 use engine::scenario::{Brokers, ProducerSpec, Workload};
+use engine::spelling::Spelled;
 use engine::topic_names::{INTERNAL_TOPICS, illegal};
 
 use crate::setup::{Configs, Member, Setup};
@@ -41,7 +41,7 @@ const DECISIVE: [&str; 17] = [
     "partitioner",
 ];
 /// Of these configs, it only matters whether they are set.
-const IDENTIFIERS: [&str; 3] = [TRANSACTIONAL_ID, INSTANCE_ID, "app.output"];
+const IDENTIFIERS: [&str; 3] = [TRANSACTIONAL_ID, INSTANCE_ID, engine::spelling::OUTPUT_TOPIC];
 
 /// The members of one group that read one topic.
 #[derive(Clone)]
@@ -202,14 +202,15 @@ fn profile(configs: &Configs) -> String {
 }
 
 pub fn producer_profile(spec: Option<&ProducerSpec>) -> String {
-    spec.map(|spec| format!("{} {}", spec.client, profile(&spec.configs))).unwrap_or_default()
+    spec.map(|spec| format!("{} {}", spec.client, profile(&spec.spelled_configs()))).unwrap_or_default()
 }
 
 pub fn member_profile(setup: &Setup, member: &Member) -> String {
     let client = member.consumer().map_or("share", |spec| spec.client.as_deref().unwrap_or("java"));
     let output = member.output().map(|topic| topic_profile(setup, topic)).unwrap_or_default();
     let forwarder = producer_profile(member.forwarder().and_then(|name| setup.producer(name)));
-    format!("{client} {} {output} {forwarder} {:?};", profile(member.configs()), member.processing())
+    let configs = member.consumer().map_or_else(|| member.configs().clone(), Spelled::spelled_configs);
+    format!("{client} {} {output} {forwarder} {:?};", profile(&configs), member.processing())
 }
 
 pub fn topic_profile(setup: &Setup, name: &str) -> String {
@@ -233,5 +234,5 @@ pub fn spread(setup: &Setup, replicas: &[u32]) -> (usize, usize, usize) {
     if let Brokers::List(brokers) = &setup.base.cluster.brokers {
         racks.extend(brokers.iter().filter(|broker| replicas.contains(&broker.id)).map(|broker| &broker.rack));
     }
-    (racks.len(), replicas.len(), replicas.iter().filter(|id| !is_ephemeral(&setup.base.cluster, **id)).count())
+    (racks.len(), replicas.len(), replicas.iter().filter(|id| !setup.base.cluster.is_ephemeral(**id)).count())
 }

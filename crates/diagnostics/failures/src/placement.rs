@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use engine::command::Reassignment;
-use engine::disk::is_ephemeral;
 use engine::scenario::TopicSpec;
 use engine::{Command, Scenario, Simulation, Time};
 
@@ -110,7 +109,7 @@ pub fn weakest_disk(scenario: &Scenario) -> Option<u32> {
     let state = started(scenario)?.snapshot(0);
     let partitions = state.topics.iter().filter(|topic| !topic.is_internal).flat_map(|topic| &topic.partitions);
     let disks = partitions.filter_map(|it| {
-        let rank = it.replicas.iter().position(|id| is_ephemeral(&scenario.cluster, *id))?;
+        let rank = it.replicas.iter().position(|id| scenario.cluster.is_ephemeral(*id))?;
         Some(((it.replicas.len(), it.min_isr, rank), it.replicas[rank]))
     });
     disks.min_by_key(|(strength, _)| *strength).map(|(_, broker)| broker)

@@ -1,7 +1,5 @@
 //! Which faults to try: first a list that covers each weak point once, then random combinations.
 
-use engine::application::RESEND;
-use engine::disk::is_ephemeral;
 use engine::event::Name;
 use engine::rng::Stream;
 use engine::scenario::Brokers;
@@ -109,12 +107,12 @@ fn pick<T: Clone>(random: &mut Stream, choices: &[T]) -> T {
 fn of_setup(scenario: &Scenario, timing: Timing) -> Vec<Vec<Aim>> {
     let (on, after) = (Aim::on, Aim::after);
     let mut plans = Vec::new();
-    if scenario.producers.iter().any(|it| it.configs.contains_key(RESEND) && it.configs.contains_key("retries")) {
+    if scenario.producers.iter().any(|it| it.application.resends() && it.configs.contains_key("retries")) {
         // The record is written, and expires before the producer can retry it.
         plans.push(vec![on(Sent, DropResponse, NONE), on(Appended, Freeze, timing.delivery)]);
     }
     if let Brokers::List(all) = &scenario.cluster.brokers
-        && all.iter().any(|it| is_ephemeral(&scenario.cluster, it.id))
+        && all.iter().any(|it| scenario.cluster.is_ephemeral(it.id))
     {
         // The disk is lost when its followers have left the ISR, or in a healthy cluster.
         let cut = on(Acknowledged, CutFromPeers(Ephemeral), Duration(timing.lag.0 + BRIEF.0));

@@ -7,17 +7,15 @@ use config_keys::names::{
     TRANSACTIONAL_ID,
 };
 use config_keys::{Configured, Key};
-use engine::application::{COMMIT, OFFSET_STORE, stores_offsets};
 use engine::client::libraries::{Library, is_partitioner_only};
-use engine::disk::{STORAGE, is_ephemeral};
-use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, ProducerSpec, ShareConsumerSpec, TopicSpec, Workload};
+use engine::scenario::{CommitOrder, Storage};
 use engine::topic_names::{CONSUMER_OFFSETS, INTERNAL_TOPICS};
 use engine::{Duration, Scenario, Time};
 
 use crate::flows::{FLOWS_MAX, Flow, flows, spread};
 use crate::incidents::BYTES_PER_SECOND;
-use crate::setup::{Configs, Member, Setup};
+use crate::setup::{Member, Setup};
 use crate::timing::{SEND_INTERVAL, Timing};
 use crate::{commit_timer, placement};
 pub use whole::as_searched;
@@ -151,7 +149,7 @@ impl<'a> Scaler<'a> {
         self.assume("One broker with ephemeral storage can lose its disk. Such a run has at most one other fault.");
         let (mut all, weakest) = (brokers(scenario), placement::weakest_disk(scenario));
         for broker in all.iter_mut().filter(|broker| Some(broker.id) != weakest) {
-            broker.configs.insert(STORAGE.to_owned(), "persistent".to_owned());
+            broker.storage = Some(Storage::Persistent);
         }
         scenario.cluster.brokers = Brokers::List(all);
     }
@@ -222,8 +220,7 @@ impl<'a> Scaler<'a> {
         while self.setup.producer(&name).is_some() || self.setup.members.iter().any(|it| it.name() == name) {
             name.push_str("-2");
         }
-        let (client, configs, only) = ("java".to_owned(), Configs::new(), Vec::new());
-        ProducerSpec { name, client, configs, workload: None, metadata_age: None, random_start: None, only }
+        ProducerSpec { name, ..ProducerSpec::default() }
     }
 
     fn processing(&mut self, given: Option<Duration>) -> Duration {
@@ -243,16 +240,16 @@ impl<'a> Scaler<'a> {
         spec.configs.remove("client.id");
         spec.processing = Some(self.processing(given.processing));
         let is_manual = !given.is_on(Key::AutoCommit);
-        let stores_none = given.runs_with(Key::AutoStore, "false") && !stores_offsets(&given.configs);
+        let stores_none = given.runs_with(Key::AutoStore, "false") && !given.application.stores_offsets();
         if stores_none && commit_timer::runs_during_work(given) {
             self.assume("If a consumer stores offsets manually, it stores each offset after processing the record.");
-            spec.configs.insert(OFFSET_STORE.to_owned(), "after".to_owned());
+            spec.application.store_offsets = Some(true);
         }
-        if is_manual && has_group && !given.configs.contains_key(COMMIT) && !given.configs.contains_key(OUTPUT_TOPIC) {
+        if is_manual && has_group && given.application.commit.is_none() && !given.application.is_pipeline() {
             self.assume("If a consumer commits manually, it commits after it has processed the records of each poll.");
             spec.configs.remove(AUTO_STORE);
             spec.configs.insert(AUTO_COMMIT.to_owned(), "false".to_owned());
-            spec.configs.insert(COMMIT.to_owned(), "after".to_owned());
+            spec.application.commit = Some(CommitOrder::After);
         }
         if let Some(interval) = spec.configs.get_mut(COMMIT_INTERVAL)
             && interval.trim().parse().is_ok_and(|millis: u64| millis < COMMIT_INTERVAL_MIN_MS)
@@ -334,7 +331,7 @@ impl<'a> Scaler<'a> {
 }
 
 fn brokers(scenario: &Scenario) -> Vec<BrokerSpec> {
-    let plain = |id| BrokerSpec { id, rack: None, produce_time: None, bandwidth: None, configs: Configs::new() };
+    let plain = |id| BrokerSpec { id, ..BrokerSpec::default() };
     match &scenario.cluster.brokers {
         Brokers::Count(count) => (1..=*count).map(plain).collect(),
         Brokers::List(brokers) => brokers.clone(),
@@ -342,7 +339,7 @@ fn brokers(scenario: &Scenario) -> Vec<BrokerSpec> {
 }
 
 fn has_ephemeral_disk(scenario: &Scenario) -> bool {
-    brokers(scenario).iter().any(|broker| is_ephemeral(&scenario.cluster, broker.id))
+    brokers(scenario).iter().any(|broker| scenario.cluster.is_ephemeral(broker.id))
 }
 
 fn partition_count(topic: &TopicSpec) -> usize {

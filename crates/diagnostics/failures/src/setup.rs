@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use config_keys::names::{DEFAULT_FACTOR, GROUP_ID};
 use engine::event::TopicPartition;
-use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{ConsumerSpec, ProducerSpec, Scripted, ShareConsumerSpec, TopicSpec, Workload};
 use engine::{Command, Duration, Scenario, Simulation};
 use regex_lite::Regex;
@@ -58,7 +57,8 @@ impl Member {
 
     /// The topic that its application writes to.
     pub fn output(&self) -> Option<&String> {
-        self.configs().get(OUTPUT_TOPIC).or_else(|| Some(&self.consumer()?.copy_to.as_ref()?.topic))
+        let spec = self.consumer()?;
+        spec.application.output_topic.as_ref().or_else(|| Some(&spec.copy_to.as_ref()?.topic))
     }
 
     /// The name of the producer that it forwards records with.
@@ -145,9 +145,7 @@ impl Setup {
             Command::ShareConsumer(spec) if self.accepts(&|it| it.share_consumers.push(spec.clone())) => {
                 self.add_member(Member::Share(spec.into()));
             }
-            Command::SetWorkload { producer, workload: Some(workload) } if !engine::resumes_sending(&workload) => {
-                self.add_write(producer, workload)
-            }
+            Command::SetWorkload { producer, workload: Some(workload) } => self.add_write(producer, workload),
             Command::Send { producer, topic, key, .. } => {
                 self.add_write(producer, Workload { topic, keys: Vec::from_iter(key), ..Workload::default() });
             }
@@ -181,13 +179,11 @@ impl Setup {
             Command::AlterTopicConfig { topic, name, value } => {
                 self.alter(Some(&topic), &Configs::from_iter(value.map(|value| (name.clone(), value))), &[name]);
             }
-            Command::AlterConfigs { ref topic, broker: None, ref set, ref delete }
-                if engine::response_dropped_by(&command).is_none() =>
-            {
-                self.alter(topic.as_deref(), set, delete);
+            Command::AlterConfigs { topic, broker: None, set, delete } => {
+                self.alter(topic.as_deref(), &set, &delete);
             }
             Command::AlterGroupConfigs { .. } => {
-                self.base.script.push(Scripted { at: Duration::ZERO, command, only: Vec::new() });
+                self.base.script.push(Scripted::new(Duration::ZERO, None, command));
             }
             _ => {}
         }
@@ -260,7 +256,7 @@ pub fn declared(scenario: &Scenario) -> Scenario {
             // A producer declares only one topic.
             Some(_) => {
                 let command = Command::SetWorkload { producer, workload };
-                declared.script.push(Scripted { at: Duration::ZERO, command, only: Vec::new() });
+                declared.script.push(Scripted::new(Duration::ZERO, None, command));
             }
             None => {}
         }

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use engine::application::RESEND;
 use engine::client::libraries::UNLIMITED;
 use engine::event::{Name, Record};
 use engine::group::{ClientMemberState, GroupEvent};
@@ -87,7 +86,7 @@ impl Symptoms {
 /// Returns how many times the application resends a failed record. With unlimited retries this is 0, because a record
 /// then fails only after its timeout has expired.
 fn resends(spec: &ProducerSpec) -> usize {
-    let is_on = spec.configs.get(RESEND).is_some_and(|it| it.trim() == "true");
+    let is_on = spec.application.resends();
     let retries = spec.configs.get("retries").and_then(|it| it.trim().parse().ok());
     retries.filter(|count| is_on && *count < UNLIMITED as usize).unwrap_or(0)
 }

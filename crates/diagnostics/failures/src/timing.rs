@@ -5,7 +5,6 @@ use config_keys::names::{
     BROKER_SESSION, COMMIT_INTERVAL, DELIVERY_TIMEOUT, LINGER, REPLICA_LAG, REQUEST_TIMEOUT, SESSION_TIMEOUT,
     TRANSACTION_CHECK, TRANSACTION_TIMEOUT, TRANSACTIONAL_ID,
 };
-use engine::pipeline::{PRODUCER_PREFIX, TRANSACTIONAL_ID_PREFIX};
 use engine::scenario::Brokers;
 use engine::{Command, Duration, Scenario};
 
@@ -47,7 +46,7 @@ impl Timing {
         // Some node may run with the default, so that is the least.
         let longest = |names: &[&str], default: u64| {
             let entries = configs.iter().copied().flatten();
-            let named = entries.filter(|(name, _)| names.contains(&name.trim_start_matches(PRODUCER_PREFIX)));
+            let named = entries.filter(|(name, _)| names.contains(&name.as_str()));
             named.filter_map(|(_, value)| value.trim().parse().ok()).fold(default, u64::max).min(TIMEOUT_MAX_MS)
         };
         let failover = scenario.cluster.controller_failover.map_or(0, Duration::millis).min(TIMEOUT_MAX_MS);
@@ -97,8 +96,8 @@ const SESSIONS: [&str; 5] = [
 ];
 
 pub fn has_transactions(scenario: &Scenario) -> bool {
-    let mut names = all_configs(scenario).into_iter().flat_map(Configs::keys);
-    names.any(|name| name == TRANSACTIONAL_ID_PREFIX || name.trim_start_matches(PRODUCER_PREFIX) == TRANSACTIONAL_ID)
+    scenario.consumers.iter().any(|spec| spec.application.is_transactional())
+        || all_configs(scenario).iter().any(|configs| configs.contains_key(TRANSACTIONAL_ID))
 }
 
 fn all_configs(scenario: &Scenario) -> Vec<&Configs> {
@@ -107,7 +106,7 @@ fn all_configs(scenario: &Scenario) -> Vec<&Configs> {
         all.extend(brokers.iter().map(|broker| &broker.configs));
     }
     all.extend(scenario.producers.iter().map(|spec| &spec.configs));
-    all.extend(scenario.consumers.iter().map(|spec| &spec.configs));
+    all.extend(scenario.consumers.iter().flat_map(|spec| [&spec.configs, &spec.application.producer_configs]));
     all.extend(scenario.script.iter().filter_map(|entry| match &entry.command {
         Command::AlterGroupConfigs { set, .. } => Some(set),
         _ => None,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::client::configs::{broker_definitions, validate_broker};
-use engine::disk::STORAGE;
+use engine::spelling::STORAGE;
 use slices::pause;
 
 use crate::deciding;

@@ -35,7 +35,7 @@ pub(crate) async fn scenario(sections: &[Section], draft: &mut Draft) -> Result<
     }
     let commands = health::commands(draft, &down);
     fit_internal_topics(draft, commands.iter().any(|command| matches!(command, Command::CutLink { .. })));
-    let at_start = commands.into_iter().map(|command| Scripted { at: Duration::ZERO, command, only: Vec::new() });
+    let at_start = commands.into_iter().map(|command| Scripted::new(Duration::ZERO, None, command));
     if !draft.commits.is_empty() {
         draft.consumers.iter_mut().for_each(|consumer| consumer.start = Some(members::START_AT));
     }
@@ -52,6 +52,7 @@ pub(crate) async fn scenario(sections: &[Section], draft: &mut Draft) -> Result<
     draft.version.simulated().apply(&mut scenario.cluster);
     draft.report.dropped.scrub_scenario(&mut scenario);
     repair(&mut scenario, &mut draft.report).await?;
+    engine::spelling::read_scenario(&mut scenario);
     note_ignored_configs(draft);
     Ok(scenario)
 }

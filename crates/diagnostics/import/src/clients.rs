@@ -6,8 +6,8 @@ mod specs;
 use std::collections::BTreeMap;
 
 use config_keys::names::POLL_RECORDS;
-use engine::application::{DEFINITIONS, PRODUCER_DEFINITIONS};
 use engine::client::configs::{ConfigLibrary, consumer_definitions, definitions};
+use engine::spelling::{CONSUMER_SPELLINGS, PRODUCER_SPELLINGS};
 
 use crate::draft::{Draft, check_topic_name};
 use crate::names::{self, Config, Role, is_about_connections, is_in};
@@ -178,10 +178,10 @@ fn librdkafka_vote(config: &Config) -> i32 {
 pub(crate) fn role(config: &Config) -> Option<Role> {
     let name = config.name.as_str();
     let is_producer = is_in(definitions(ConfigLibrary::Java), name)
-        || is_in(PRODUCER_DEFINITIONS, name)
+        || is_in(PRODUCER_SPELLINGS, name)
         || names::is_librdkafka_only(name) && LIBRDKAFKA_PRODUCER.iter().any(|start| name.starts_with(start));
     let is_consumer =
-        is_in(consumer_definitions(), name) || names::is_librdkafka_consumer(name) || is_in(DEFINITIONS, name);
+        is_in(consumer_definitions(), name) || names::is_librdkafka_consumer(name) || is_in(CONSUMER_SPELLINGS, name);
     config.role.or(match (is_producer, is_consumer) {
         (true, false) => Some(Role::Producer),
         (false, true) => Some(Role::Consumer),
@@ -219,7 +219,7 @@ fn usable(mut configs: Vec<Config>, roles: &[Role], report: &mut Report) -> Vec<
         }
         if is_about_connections(name) {
             connection.extend((config.value.is_some() && !connection.contains(name)).then(|| name.clone()));
-        } else if !names::is_client(name) && !is_in(DEFINITIONS, name) && !is_in(PRODUCER_DEFINITIONS, name) {
+        } else if !names::is_client(name) && !is_in(CONSUMER_SPELLINGS, name) && !is_in(PRODUCER_SPELLINGS, name) {
             if let Some(value) = config.value.as_ref().filter(|_| names::is_server(name)) {
                 deciding::mention_if_harmful(config.line, name, value, report);
             } else {

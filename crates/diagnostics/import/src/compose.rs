@@ -5,8 +5,9 @@ mod service;
 
 use std::collections::BTreeMap;
 
-use engine::disk::{EPHEMERAL, STORAGE};
 use engine::limits::BROKERS_MAX;
+use engine::scenario::Storage;
+use engine::spelling::STORAGE;
 use slices::pause;
 
 use crate::draft::{Draft, Node};
@@ -190,7 +191,7 @@ async fn node(service: &Service, image: Image, variables: &Variables, draft: &mu
         draft
             .report
             .note("A tmpfs is lost when its container stops, so brokers that use a tmpfs restart with no data.");
-        node.configs.push(Config::implied(line, STORAGE, EPHEMERAL, Origin::read(line)));
+        node.configs.push(Config::implied(line, STORAGE, Storage::Ephemeral.text(), Origin::read(line)));
     }
     node
 }

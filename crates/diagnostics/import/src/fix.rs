@@ -2,8 +2,8 @@
 
 pub(crate) mod spelling;
 
-use engine::application::{COMMIT, OFFSET_STORE};
-use engine::disk::STORAGE;
+use engine::spelling::STORAGE;
+use engine::spelling::{COMMIT, OFFSET_STORE};
 
 use crate::origins::{Origin, Origins, Owner, Place, REPLICATION_FACTOR, Spelling, Syntax};
 

@@ -65,7 +65,7 @@ fn commit(name: &str, group: &Group, draft: &mut Draft) -> u64 {
     draft.report.note_list(&lead, &ahead);
     if !offsets.is_empty() {
         let command = Command::AlterConsumerGroupOffsets { group: name.to_string(), offsets };
-        draft.commits.push(Scripted { at: COMMIT_AT, command, only: Vec::new() });
+        draft.commits.push(Scripted::new(COMMIT_AT, None, command));
     }
     total
 }

@@ -11,6 +11,9 @@ const DELAYS_PER_COMMAND: u64 = 20;
 pub fn merge(mut scenario: Scenario, pasted: &Scenario) -> Scenario {
     merge_brokers(&mut scenario, pasted);
     scenario.cluster.configs.extend(pasted.cluster.configs.clone());
+    scenario.cluster.storage = pasted.cluster.storage.or(scenario.cluster.storage);
+    scenario.network.jitter = pasted.network.jitter.or(scenario.network.jitter);
+    scenario.network.loss_per_million = pasted.network.loss_per_million.or(scenario.network.loss_per_million);
     scenario.cluster.features.extend(pasted.cluster.features.clone());
     scenario.cluster.coordinators.extend(pasted.cluster.coordinators.clone());
     for topic in &pasted.topics {
@@ -49,6 +52,7 @@ fn merge_brokers(scenario: &mut Scenario, pasted: &Scenario) {
                 None => brokers.push(broker.clone()),
                 Some(known) => {
                     known.rack = broker.rack.clone().or(known.rack.take());
+                    known.storage = broker.storage.or(known.storage);
                     known.configs.extend(broker.configs.clone());
                 }
             }

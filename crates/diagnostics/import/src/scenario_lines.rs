@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::Scenario;
 use engine::scenario::Brokers;
+use engine::spelling::{Spelled, field_of};
 
 use crate::lines::is_name_letter;
 use crate::origins::{LIBRARY, Origin, Origins, Owner, Place, REPLICATION_FACTOR, Syntax};
@@ -26,20 +27,23 @@ pub(crate) fn origins(scenario: &Scenario, text: &str, file: Option<&str>) -> Or
         for (name, key) in [(LIBRARY, "client"), (REPLICATION_FACTOR, "replication_factor")] {
             line(key).into_iter().for_each(|line| origins.record(&owner, name, Origin::read(line)));
         }
-        configs.keys().for_each(|name| origins.record(&owner, name, Origin::Read(line(name).map(Place::at))));
+        for name in configs.keys() {
+            let own_line = line(name).or_else(|| line(field_of(name)));
+            origins.record(&owner, name, Origin::Read(own_line.map(Place::at)));
+        }
     };
-    add(Owner::Cluster, "cluster", 0, &scenario.cluster.configs);
+    add(Owner::Cluster, "cluster", 0, &scenario.spelled_configs());
     if let Brokers::List(brokers) = &scenario.cluster.brokers {
-        brokers.iter().for_each(|broker| add(Owner::Cluster, "cluster", 0, &broker.configs));
+        brokers.iter().for_each(|broker| add(Owner::Cluster, "cluster", 0, &broker.spelled_configs()));
     }
     for (index, topic) in scenario.topics.iter().enumerate() {
         add(Owner::Topic(topic.name.clone()), "topic", index, &topic.configs);
     }
     for (index, producer) in scenario.producers.iter().enumerate() {
-        add(Owner::Producer(producer.name.clone()), "producer", index, &producer.configs);
+        add(Owner::Producer(producer.name.clone()), "producer", index, &producer.spelled_configs());
     }
     for (index, consumer) in scenario.consumers.iter().enumerate() {
-        add(Owner::Consumer(consumer.name.clone()), "consumer", index, &consumer.configs);
+        add(Owner::Consumer(consumer.name.clone()), "consumer", index, &consumer.spelled_configs());
     }
     origins.places_mut().for_each(|place| place.file = file.map(String::from));
     origins

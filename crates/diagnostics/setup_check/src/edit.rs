@@ -7,8 +7,8 @@ use config_keys::Key;
 use engine::client::configs::canonical_name;
 use engine::client::libraries::{LIBRARIES, Library};
 use engine::limits::{BROKERS_MAX, PARTITIONS_MAX};
-use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{Brokers, Workload};
+use engine::spelling::Spelled;
 use engine::{Duration, InputError, Scenario, Simulation};
 use import::hosts::HOSTS;
 use import::origins::{Entry, Origin, Origins, Owner, Side};
@@ -85,21 +85,35 @@ pub fn is_same(library: Option<&Library>, one: &str, other: &str) -> bool {
         })
 }
 
-pub fn configs<'a>(scenario: &'a Scenario, owner: &Owner) -> Option<&'a Configs> {
+/// An owner's configs and spelled fields.
+pub fn configs(scenario: &Scenario, owner: &Owner) -> Option<Configs> {
     match owner {
-        Owner::Producer(name) => scenario.producers.iter().find(|it| it.name == *name).map(|it| &it.configs),
-        Owner::Topic(name) => scenario.topics.iter().find(|it| it.name == *name).map(|it| &it.configs),
-        Owner::Cluster => Some(&scenario.cluster.configs),
-        Owner::Consumer(name) => scenario.consumers.iter().find(|it| it.name == *name).map(|it| &it.configs),
+        Owner::Producer(name) => scenario.producers.iter().find(|it| it.name == *name).map(Spelled::spelled_configs),
+        Owner::Topic(name) => scenario.topics.iter().find(|it| it.name == *name).map(|it| it.configs.clone()),
+        Owner::Cluster => Some(scenario.spelled_configs()),
+        Owner::Consumer(name) => scenario.consumers.iter().find(|it| it.name == *name).map(Spelled::spelled_configs),
     }
+}
+
+/// Edits what [`configs`] returns. Returns `None` if the owner does not exist.
+fn edit_configs(scenario: &mut Scenario, owner: &Owner, edit: impl FnOnce(&mut Configs)) -> Option<()> {
+    match owner {
+        Owner::Producer(name) => scenario.producers.iter_mut().find(|it| it.name == *name)?.edit_configs(edit),
+        Owner::Topic(name) => edit(&mut scenario.topics.iter_mut().find(|it| it.name == *name)?.configs),
+        Owner::Cluster => scenario.edit_configs(edit),
+        Owner::Consumer(name) => scenario.consumers.iter_mut().find(|it| it.name == *name)?.edit_configs(edit),
+    }
+    Some(())
 }
 
 /// Whether a scenario has no producer, or no consumer group.
 pub fn lacks(scenario: &Scenario, side: Side) -> bool {
-    let has_consumer_with = |name| scenario.consumers.iter().any(|spec| spec.configs.contains_key(name));
+    let mut consumers = scenario.consumers.iter();
     match side {
-        Side::Consumer => !has_consumer_with(GROUP_ID) && scenario.share_consumers.is_empty(),
-        _ => scenario.producers.is_empty() && !has_consumer_with(OUTPUT_TOPIC),
+        Side::Consumer => {
+            !consumers.any(|spec| spec.configs.contains_key(GROUP_ID)) && scenario.share_consumers.is_empty()
+        }
+        _ => scenario.producers.is_empty() && !consumers.any(|spec| spec.application.is_pipeline()),
     }
 }
 
@@ -228,20 +242,16 @@ impl Sourced {
     /// Replaces or removes a config, including its aliases.
     fn put(&mut self, owner: &Owner, name: &str, value: Option<&str>) {
         let library = library(&self.scenario, owner);
-        let Scenario { producers, topics, cluster, consumers, .. } = &mut self.scenario;
-        if let (Owner::Cluster, Brokers::List(brokers)) = (owner, &mut cluster.brokers) {
-            brokers.iter_mut().for_each(|broker| drop(broker.configs.remove(name)));
+        if let (Owner::Cluster, Brokers::List(brokers)) = (owner, &mut self.scenario.cluster.brokers) {
+            brokers.iter_mut().for_each(|broker| broker.edit_configs(|configs| drop(configs.remove(name))));
         }
-        let configs = match owner {
-            Owner::Producer(own) => producers.iter_mut().find(|it| it.name == *own).map(|it| &mut it.configs),
-            Owner::Topic(own) => topics.iter_mut().find(|it| it.name == *own).map(|it| &mut it.configs),
-            Owner::Cluster => Some(&mut cluster.configs),
-            Owner::Consumer(own) => consumers.iter_mut().find(|it| it.name == *own).map(|it| &mut it.configs),
-        };
-        let Some(configs) = configs else { return };
-        configs.retain(|own, _| !is_same(library, own, name));
-        configs.extend(value.map(|value| (name.to_owned(), value.to_owned())));
-        self.origins.entries.retain(|entry| entry.owner != *owner || !is_same(library, &entry.name, name));
+        let edited = edit_configs(&mut self.scenario, owner, |configs| {
+            configs.retain(|own, _| !is_same(library, own, name));
+            configs.extend(value.map(|value| (name.to_owned(), value.to_owned())));
+        });
+        if edited.is_some() {
+            self.origins.entries.retain(|entry| entry.owner != *owner || !is_same(library, &entry.name, name));
+        }
     }
 
     fn imply(&mut self, owner: &Owner, name: &str, value: &str) {

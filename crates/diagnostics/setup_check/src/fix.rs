@@ -15,7 +15,8 @@ pub fn edits(before: &Scenario, after: &Scenario) -> Result<Vec<Edit>, InputErro
     let mut edits = Vec::new();
     for owner in new.owners() {
         let library = edit::library(&new.scenario, &owner);
-        let keys = Vec::from_iter(edit::configs(&new.scenario, &owner).into_iter().flat_map(edit::Configs::keys));
+        let configs = edit::configs(&new.scenario, &owner).unwrap_or_default();
+        let keys = Vec::from_iter(configs.keys());
         let is_written = |name: &&str| {
             library.is_none() || *name == AUTO_COMMIT || keys.iter().any(|key| edit::is_same(library, key, name))
         };

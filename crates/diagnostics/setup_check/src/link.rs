@@ -23,8 +23,7 @@ struct Content {
 }
 
 pub fn producer(name: &str) -> ProducerSpec {
-    let (name, client, configs) = (name.to_owned(), "java".to_owned(), Configs::new());
-    ProducerSpec { name, client, configs, workload: None, metadata_age: None, random_start: None, only: Vec::new() }
+    ProducerSpec { name: name.to_owned(), ..ProducerSpec::default() }
 }
 
 /// Creates a consumer that subscribes to all topics and has its own group.

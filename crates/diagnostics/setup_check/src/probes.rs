@@ -3,7 +3,6 @@
 //! A finding is a simulated sequence of faults that causes a delivery problem, such as a lost record.
 
 use engine::Scenario;
-use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX};
 use engine::scenario::{ConsumerSpec, TopicSpec};
 use failures::Kind;
 use import::origins::{Origin, Owner};
@@ -124,12 +123,12 @@ fn pipelines(setup: &Sourced) -> Option<Scenario> {
 
 fn pipeline(consumer: &ConsumerSpec, (name, value): (&str, &str)) -> ConsumerSpec {
     let mut spec = consumer.clone();
-    // Keep auto-commit on, because pipelines disable it by default. Pipelines do not support `POLL_AHEAD`.
-    if !spec.configs.contains_key(COMMIT) {
+    // Keep auto-commit on, because pipelines disable it by default. Pipelines do not poll ahead.
+    if spec.application.commit.is_none() {
         spec.configs.entry(AUTO_COMMIT.to_owned()).or_insert("true".to_owned());
     }
-    spec.configs.remove(POLL_AHEAD);
-    spec.configs.insert(OUTPUT_TOPIC.to_owned(), OUTPUT.to_owned());
-    spec.configs.insert(format!("{PRODUCER_PREFIX}{name}"), value.to_owned());
+    spec.application.poll_ahead = None;
+    spec.application.output_topic = Some(OUTPUT.to_owned());
+    spec.application.producer_configs.insert(name.to_owned(), value.to_owned());
     spec
 }

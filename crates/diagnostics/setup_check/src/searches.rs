@@ -119,8 +119,7 @@ fn mark_assumed_producers(report: &mut Report, setup: &Scenario) {
             finding.replay.scenario.producers.iter().find(|it| finding.story.client.as_ref() == Some(&it.name));
         !setup.consumers.is_empty() && blamed.is_some_and(|it| setup.producers.iter().all(|own| own.name != it.name))
     };
-    let sends = !setup.producers.is_empty()
-        || setup.consumers.iter().any(|it| it.configs.contains_key(engine::pipeline::OUTPUT_TOPIC));
+    let sends = !setup.producers.is_empty() || setup.consumers.iter().any(|it| it.application.is_pipeline());
     report
         .findings
         .retain(|it| sends || !matches!(it.kind, Kind::Unavailable | Kind::Undelivered) || !blames_stand_in(it));

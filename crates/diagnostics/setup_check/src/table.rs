@@ -4,8 +4,9 @@
 mod ran;
 
 use engine::client::configs::SYNONYMS;
-use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX, TRANSACTIONAL_ID_PREFIX};
 use engine::scenario::Brokers;
+use engine::spelling::Spelled;
+pub use engine::spelling::is_of_pipeline;
 use engine::{InputError, Scenario};
 use import::origins::{Entry, Origin, Origins, Owner};
 use serde::{Deserialize, Serialize};
@@ -36,11 +37,6 @@ pub fn broker_names(name: &str) -> Vec<&'static str> {
     }
 }
 
-/// Whether a consumer config describes how the consumer produces output, such as its output topic.
-pub fn is_of_pipeline(name: &str) -> bool {
-    [OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX].contains(&name) || name.starts_with(PRODUCER_PREFIX)
-}
-
 /// Returns every value that a scenario sets explicitly. The scenario must have no script.
 pub fn written(scenario: &Scenario) -> Vec<(Owner, String, String)> {
     let mut all = Vec::new();
@@ -50,7 +46,7 @@ pub fn written(scenario: &Scenario) -> Vec<(Owner, String, String)> {
     };
     for spec in &scenario.producers {
         let fields = [(LIBRARY, Some(spec.client.clone())), (TOPIC, spec.workload.as_ref().map(|it| it.topic.clone()))];
-        add(Owner::Producer(spec.name.clone()), &spec.configs, &fields);
+        add(Owner::Producer(spec.name.clone()), &spec.spelled_configs(), &fields);
     }
     for spec in &scenario.topics {
         let fewest = spec.assignment.iter().flatten().map(|replicas| replicas.len() as u32).min();
@@ -63,11 +59,11 @@ pub fn written(scenario: &Scenario) -> Vec<(Owner, String, String)> {
         let topics = (!spec.subscribe.is_empty()).then(|| spec.subscribe.join(","));
         let processing = spec.processing.map(|time| units::period(time.0));
         let fields = [(LIBRARY, spec.client.clone()), (TOPIC, topics), (PROCESSING, processing)];
-        add(Owner::Consumer(spec.name.clone()), &spec.configs, &fields);
+        add(Owner::Consumer(spec.name.clone()), &spec.spelled_configs(), &fields);
     }
-    add(Owner::Cluster, &scenario.cluster.configs, &[(BROKERS, Some(edit::broker_count(scenario).to_string()))]);
+    add(Owner::Cluster, &scenario.spelled_configs(), &[(BROKERS, Some(edit::broker_count(scenario).to_string()))]);
     if let Brokers::List(brokers) = &scenario.cluster.brokers {
-        brokers.iter().for_each(|broker| add(Owner::Cluster, &broker.configs, &[]));
+        brokers.iter().for_each(|broker| add(Owner::Cluster, &broker.spelled_configs(), &[]));
     }
     all
 }
@@ -77,7 +73,8 @@ pub fn values(setup: &Sourced) -> Result<Vec<Value>, InputError> {
     let mut values = Vec::new();
     for owner in table.ran.owners() {
         values.extend(rows::of(&owner).filter_map(|row| table.value(&owner, row.name, row.is_optional())));
-        let names = edit::configs(&table.ran.scenario, &owner).into_iter().flat_map(edit::Configs::keys);
+        let configs = edit::configs(&table.ran.scenario, &owner).unwrap_or_default();
+        let names = configs.keys();
         values.extend(names.filter(|name| is_of_pipeline(name)).filter_map(|name| table.value(&owner, name, true)));
     }
     Ok(values)

@@ -1,6 +1,6 @@
 //! Decides the result for one delivery problem, such as lost records: "found", "not found" or "not judged".
 
-use engine::application::RESEND;
+use engine::spelling::RESEND;
 use failures::{BlindSpot, Finding, Kind};
 use import::origins::{Origin, Owner, Side};
 
@@ -190,7 +190,7 @@ impl Evidence<'_> {
     fn deduplicates(&self, owner: &Owner) -> bool {
         let scenario = self.setup.scenario();
         edit::library(scenario, owner).zip(edit::configs(scenario, owner)).is_some_and(|(library, configs)| {
-            let is_demanded = configs.contains_key(IDEMPOTENCE) && library.delivery(configs).is_idempotent;
+            let is_demanded = configs.contains_key(IDEMPOTENCE) && library.delivery(&configs).is_idempotent;
             is_demanded && !library.is_librdkafka() && self.setup.value(owner, RESEND).is_none()
         })
     }

@@ -7,7 +7,6 @@
 use std::rc::Rc;
 
 use broker::Broker;
-use config::disk::{EPHEMERAL, STORAGE};
 use config::plan::BrokerPlan;
 use protocol::error::InputError;
 use protocol::event::Event;
@@ -39,7 +38,7 @@ impl Simulation {
             rack: self.smallest_rack().map(ToString::to_string),
             produce_time: Duration::ZERO,
             bandwidth: None,
-            is_ephemeral: cluster.fixed.cluster.get(STORAGE).is_some_and(|value| value.trim() == EPHEMERAL),
+            is_ephemeral: cluster.is_ephemeral,
         };
         let mut broker = Broker::new(number, &plan, cluster, Rc::default());
         broker.stopped(true, self.moment.time);

@@ -231,6 +231,7 @@ fn shown(producer: &Producer, now: Time) -> ProducerSnapshot {
         producer_id: producer.identity().map(|identity| identity.producer_id),
         producer_epoch: producer.identity().map(|identity| identity.epoch),
         configs: producer.plan.configs.clone(),
+        pipeline: producer.plan.pipeline.clone(),
         metadata: BTreeMap::from_iter(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
         metadata_refreshed: producer.sender.client.metadata.refreshed,
         metadata_due: producer.sender.client.metadata.due_by_age,

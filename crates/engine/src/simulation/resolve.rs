@@ -86,13 +86,6 @@ impl Simulation {
         if let Some(act) = self.resolve_share(command) {
             return act;
         }
-        if let Some(producer) = config::network::response_dropped_by(command) {
-            return self.resolve_drop(command, producer);
-        }
-        self.resolve_by_kind(number, command)
-    }
-
-    fn resolve_by_kind(&self, number: u64, command: &Command) -> Result<Act, InputError> {
         match command {
             Command::ShareConsumer(spec) => self.resolve_share_consumer(spec),
             Command::CreateTopic { .. }
@@ -126,6 +119,8 @@ impl Simulation {
             | Command::AbortTransaction { .. }
             | Command::SendOffsetsToTransaction { .. }
             | Command::SetWorkload { .. }
+            | Command::ResumeWorkload { .. }
+            | Command::DropResponse { .. }
             | Command::Purge { .. }
             | Command::Poll { .. }
             | Command::Disconnect { .. } => {
@@ -192,6 +187,8 @@ impl Simulation {
                 Act::Call(self.alive(producer)?, Calling::SendOffsets(offsets_to_send(command)?))
             }
             Command::SetWorkload { producer, workload } => self.resolve_workload(producer, workload.as_ref())?,
+            Command::ResumeWorkload { producer } => self.resolve_resume(producer)?,
+            Command::DropResponse { producer } => Act::DropResponse(self.running(producer)?),
             Command::Purge { producer, in_flight } => Act::Purge(self.polled(producer)?, in_flight.unwrap_or(true)),
             Command::Poll { producer } => Act::Poll(self.polled(producer)?),
             Command::Disconnect { producer } => Act::Disconnect(self.awake(producer)?),
@@ -535,6 +532,7 @@ fn alter_configs(
     set: &BTreeMap<String, String>,
     delete: &[String],
 ) -> Result<AdminRequest, InputError> {
+    protocol::spelling::check_alter_configs(set)?;
     let resource = match (topic, broker) {
         (Some(_), Some(_)) => {
             let text = "The command names both a topic and a broker.";

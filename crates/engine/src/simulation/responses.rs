@@ -2,25 +2,13 @@
 
 use std::rc::Rc;
 
-use config::network::{DROP_RESPONSE, drop_response};
-use protocol::command::Command;
-use protocol::error::InputError;
 use protocol::event::{Event, EventKind, MessageView};
 use protocol::ids::{NodeId, Target};
 use runtime::queue::Timer;
 
 use super::Simulation;
-use super::resolve::Act;
 
 impl Simulation {
-    pub(super) fn resolve_drop(&self, command: &Command, producer: &str) -> Result<Act, InputError> {
-        if *command != drop_response(producer) {
-            let text = format!("{DROP_RESPONSE} must be set in a separate command, without a topic or a broker.");
-            return Err(InputError::new("command.config", text).at("set"));
-        }
-        self.running(producer).map(Act::DropResponse)
-    }
-
     /// Drops a Produce response if the fault is pending for its producer. Returns whether it did.
     pub(super) fn drops_response(&mut self, target: Target, message: &Rc<MessageView>, trace: &mut Vec<Event>) -> bool {
         let (Target::Producer(number), NodeId::Broker { id }) = (target, &message.from) else { return false };

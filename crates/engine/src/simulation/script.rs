@@ -25,7 +25,7 @@ impl Positioned {
         let mut waiting = Vec::new();
         for (index, scripted) in (0..).zip(script) {
             let time = Time::ZERO + scripted.at;
-            match scripted.position() {
+            match scripted.after_entries {
                 Some(position) => waiting.push((time, position, index)),
                 None => queue.push(time, Target::Admin, Body::Timer(Timer::Scripted { index })),
             }

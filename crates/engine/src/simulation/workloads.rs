@@ -1,22 +1,11 @@
 //! Commands that set or resume a workload, and the limit on the combined rate of all workloads.
 
 use clients::producer::plan::{WorkloadPlan, check_total_rate};
-use protocol::command::Command;
 use protocol::error::InputError;
 use protocol::spec::Workload;
 
 use super::Simulation;
 use super::resolve::Act;
-
-/// The command that resumes a producer's stopped workload at its next record, so that `count` stays its total.
-pub fn resume_sending(producer: &str) -> Command {
-    Command::SetWorkload { producer: producer.to_owned(), workload: Some(Workload::default()) }
-}
-
-/// Whether this is the empty workload of [`resume_sending`], which describes no records itself.
-pub fn resumes_sending(workload: &Workload) -> bool {
-    *workload == Workload::default()
-}
 
 impl Simulation {
     /// How many records a producer's running or stopped workload has yet to send, if that has a `count`.
@@ -28,13 +17,20 @@ impl Simulation {
         let number = self.awake(producer)?;
         let owner = &self.producers[number as usize];
         let Some(workload) = workload else { return Ok(Act::SetWorkload(number, None)) };
-        if resumes_sending(workload)
-            && let Some(plan) = owner.resumable_workload()
-        {
-            return Ok(Act::ResumeWorkload(number, owner.plan.admit(plan, "workload")?));
-        }
         let plan = WorkloadPlan::new(workload, "workload")?;
         Ok(Act::SetWorkload(number, Some(owner.plan.admit(plan, "workload")?)))
+    }
+
+    pub(super) fn resolve_resume(&self, producer: &str) -> Result<Act, InputError> {
+        let number = self.awake(producer)?;
+        let owner = &self.producers[number as usize];
+        let Some(plan) = owner.resumable_workload() else {
+            let text = format!("The producer \"{producer}\" has no workload to resume.");
+            return Err(InputError::new("command.no_workload", text)
+                .at("producer")
+                .hint("Give it one with set_workload."));
+        };
+        Ok(Act::ResumeWorkload(number, owner.plan.admit(plan, "workload")?))
     }
 
     /// Rejects a workload that would take the combined rate above the limit.

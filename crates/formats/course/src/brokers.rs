@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use engine::command::RawRequest;
 use engine::limits::BROKERS_MAX;
 use engine::scenario::Cluster;
+use engine::scenario::ConsumerSpec;
 use engine::topic_names::{CONSUMER_OFFSETS, INTERNAL_TOPICS, SHARE_GROUP_STATE, TRANSACTION_STATE};
-use engine::{Command, Scenario, brokers_needed, pipeline};
+use engine::{Command, Scenario, brokers_needed};
 use serde_json::Value;
 
 const GROUP_ID: &str = "group.id";
@@ -45,7 +46,7 @@ impl Needs {
         }
         needs.replicas(scenario.cluster.coordinators.values().copied());
         scenario.producers.iter().for_each(|producer| needs.producer(&producer.configs));
-        scenario.consumers.iter().for_each(|consumer| needs.consumer(&consumer.configs));
+        scenario.consumers.iter().for_each(|consumer| needs.consumer(consumer));
         if !scenario.share_consumers.is_empty() {
             needs.share_group();
         }
@@ -82,9 +83,9 @@ impl Needs {
         self.used.extend(configs.contains_key(TRANSACTIONAL_ID).then_some(TRANSACTION_STATE));
     }
 
-    pub fn consumer(&mut self, configs: &BTreeMap<String, String>) {
-        self.used.extend(configs.contains_key(GROUP_ID).then_some(CONSUMER_OFFSETS));
-        self.used.extend(configs.contains_key(pipeline::TRANSACTIONAL_ID_PREFIX).then_some(TRANSACTION_STATE));
+    pub fn consumer(&mut self, spec: &ConsumerSpec) {
+        self.used.extend(spec.configs.contains_key(GROUP_ID).then_some(CONSUMER_OFFSETS));
+        self.used.extend(spec.application.is_transactional().then_some(TRANSACTION_STATE));
     }
 
     pub fn share_group(&mut self) {
@@ -109,7 +110,7 @@ impl Needs {
         match command {
             Command::CreateTopic { topic, .. } => self.created.extend(internal(topic)),
             Command::Producer(spec) => self.producer(&spec.configs),
-            Command::Consumer(spec) => self.consumer(&spec.configs),
+            Command::Consumer(spec) => self.consumer(spec),
             Command::ShareConsumer(_)
             | Command::AlterShareGroupOffsets { .. }
             | Command::DeleteShareGroupOffsets { .. } => self.share_group(),

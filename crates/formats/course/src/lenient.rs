@@ -8,13 +8,14 @@ use json_comments::StripComments;
 use serde_json::{Map, Value};
 use units::{Rate, SECOND};
 
-const DURATION_FIELDS: [&str; 13] = [
+const DURATION_FIELDS: [&str; 14] = [
     "at",
     "batch_time",
     "controller_failover",
     "delay",
     "duration",
     "every",
+    "jitter",
     "metadata_age",
     "processing",
     "produce_time",
@@ -23,14 +24,16 @@ const DURATION_FIELDS: [&str; 13] = [
     "start",
     "time",
 ];
-const COUNT_FIELDS: [&str; 12] = [
+const COUNT_FIELDS: [&str; 14] = [
     "broker",
     "brokers",
     "burst",
     "count",
     "id",
+    "loss_per_million",
     "partition",
     "partitions",
+    "poll_ahead",
     "rate",
     "records",
     "replication_factor",
@@ -93,7 +96,7 @@ pub(crate) fn normalize(tree: &mut Value) {
 
 pub(crate) fn normalize_field(field: &str, value: &mut Value) {
     let rewritten = match (field, &mut *value) {
-        ("configs" | "set" | "features", Value::Object(configs)) => {
+        ("configs" | "disabled_configs" | "producer_configs" | "set" | "features", Value::Object(configs)) => {
             let mut flat = Map::new();
             flatten("", configs, field != "features", &mut flat).map(|()| Value::Object(flat))
         }

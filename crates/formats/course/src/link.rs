@@ -225,7 +225,8 @@ fn has_hash(scenario: &Scenario, hash: u32) -> bool {
 }
 
 fn json_checksum(scenario: &Scenario) -> u32 {
-    crc32(&serde_json::to_vec(scenario).expect("a scenario is made of text, numbers and lists"))
+    let spelled = engine::spelling::spelled_scenario(scenario.clone());
+    crc32(&serde_json::to_vec(&spelled).expect("a scenario is made of text, numbers and lists"))
 }
 
 /// The index of the act that a link names.

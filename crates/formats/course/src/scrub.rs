@@ -8,7 +8,8 @@ use serde_json::{Map, Value};
 use crate::settings::is_config;
 
 /// Fields of scenarios, commands and settings whose text may hold a URL. A lesson's own text is not among them.
-const DATA_FIELDS: [&str; 7] = ["headers", "key", "keys", "name", "prefix", "value", "values"];
+const DATA_FIELDS: [&str; 9] =
+    ["headers", "key", "keys", "name", "output_topic", "prefix", "transactional_id_prefix", "value", "values"];
 
 /// What happens to the values of unknown configs. Their names are reported either way.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,8 +45,10 @@ impl Scrubber<'_> {
 
     fn field(&mut self, field: &str, value: &mut Value) {
         match (field, value) {
-            ("configs" | "set", Value::Object(configs)) => self.configs("", configs),
-            ("configs" | "set", Value::String(text)) => {
+            ("configs" | "disabled_configs" | "producer_configs" | "set", Value::Object(configs)) => {
+                self.configs("", configs)
+            }
+            ("configs" | "disabled_configs" | "producer_configs" | "set", Value::String(text)) => {
                 if let Some(redacted) = secrets::redact(text) {
                     *text = redacted;
                 }

@@ -252,7 +252,8 @@ fn locate(story: &Story, scenario: &Scenario, mut error: InputError) -> Diagnost
         _ => None,
     };
     let options = thing.map_or(&story.cluster, |thing| &thing.options);
-    let setting = options.0.iter().rfind(|it| error.path.trim_end_matches('"').ends_with(&it.name));
+    let path = engine::spelling::spelled_path(&error.path);
+    let setting = options.0.iter().rfind(|it| path.trim_end_matches('"').ends_with(&it.name));
     refused(setting.map(|it| it.place).or(thing.map(|it| it.place)).unwrap_or(story.place), error)
 }
 

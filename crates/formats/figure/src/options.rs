@@ -5,7 +5,6 @@ mod typed;
 use std::collections::BTreeMap;
 
 use course::Diagnostic;
-use engine::application;
 use engine::client::configs::Valid;
 use moves::variation::KafkaVersion;
 use suggest::{CLIENT_IDS, did_you_mean};
@@ -293,7 +292,7 @@ fn check_version(word: &str) -> Result<(), String> {
 
 /// The value of an application's config that has its own words, among which `off` is not `false`.
 fn application_word(name: &str, text: &str) -> Option<&'static str> {
-    let definition = application::DEFINITIONS.iter().find(|definition| definition.name == name)?;
+    let definition = engine::spelling::CONSUMER_SPELLINGS.iter().find(|definition| definition.name == name)?;
     let Valid::OneOf(words) = definition.valid else { return None };
     words.iter().copied().find(|word| is_one_of(text, word))
 }

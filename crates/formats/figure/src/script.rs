@@ -153,10 +153,10 @@ impl Built {
     pub fn run(&self, own: &[TimedCommand]) -> (Scenario, Vec<TimedCommand>) {
         let (mut scenario, mut commands) = (self.scenario.clone(), Vec::<TimedCommand>::new());
         for Cue { entry, sequence, .. } in &self.cues {
-            let moment = Moment { time: Time::ZERO + entry.at, sequence: entry.position().map_or(0, |_| *sequence) };
+            let moment = Moment { time: Time::ZERO + entry.at, sequence: entry.after_entries.map_or(0, |_| *sequence) };
             let is_own = own.binary_search_by_key(&moment.time, |timed| timed.moment.time).is_ok();
             let follows_command = commands.last().is_some_and(|last| last.moment.time == moment.time);
-            if self.has_base || is_own || follows_command || entry.position().is_some() {
+            if self.has_base || is_own || follows_command || entry.after_entries.is_some() {
                 commands.push(TimedCommand { moment, command: Rc::new(entry.command.clone()) });
             } else {
                 scenario.script.push(entry.clone());
@@ -178,7 +178,7 @@ impl Built {
         let mut is_next = |Cue { entry, sequence, .. }: &Cue| {
             let is_same = |timed: &&TimedCommand| {
                 let is_there =
-                    timed.moment.sequence == *sequence || (timed.moment.sequence == 0 && entry.position().is_none());
+                    timed.moment.sequence == *sequence || (timed.moment.sequence == 0 && entry.after_entries.is_none());
                 timed.moment.time.0 == entry.at.0 && is_there && normal::is_same(&timed.command, &entry.command)
             };
             scripted.next_if(|other| normal::is_same_entry(other, entry)).is_some() || given.next_if(is_same).is_some()

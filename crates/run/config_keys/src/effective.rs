@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use engine::Scenario;
 use engine::client::configs::broker_definitions;
 use engine::client::libraries::Library;
-use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{ConsumerSpec, ProducerSpec};
 use engine::snapshot::{BrokerSnapshot, ProducerSnapshot};
+use engine::spelling::Spelled;
 
 use crate::row::{Row, Scope};
 use crate::rows::normalized;
 use crate::table::Key;
-use crate::table::names::{AUTO_COMMIT, COMMIT};
+use crate::table::names::AUTO_COMMIT;
 
 /// Provides the config values of a client or a broker, with defaults for configs that are not set.
 pub trait Configured {
@@ -100,13 +100,13 @@ fn library(spec: &ConsumerSpec) -> &'static Library {
 
 /// Returns a producer's effective config value by name, so no `Key` is required. `acks=-1` is returned as `all`.
 pub fn of_producer(spec: &ProducerSpec, name: &str) -> Option<String> {
-    Library::of(&spec.client).producer_value(&spec.configs, name)
+    Library::of(&spec.client).producer_value(&spec.spelled_configs(), name)
 }
 
 /// Returns a consumer's effective config value by name, so no `Key` is required. The value is not normalized.
 pub fn of_consumer(spec: &ConsumerSpec, name: &str) -> Option<String> {
-    match spec.configs.get(name) {
-        Some(value) => Some(value.clone()),
+    match spec.spelled_config(name) {
+        Some(value) => Some(value),
         None if name == AUTO_COMMIT && commit_order(spec) != "auto" => Some("false".to_owned()),
         None => library(spec).consumer_default(name),
     }
@@ -114,11 +114,11 @@ pub fn of_consumer(spec: &ConsumerSpec, name: &str) -> Option<String> {
 
 /// Returns a consumer's commit mode: `auto`, `before` (commits before processing), `after` (commits after processing)
 /// or `manual` (commits only on a command).
-pub fn commit_order(spec: &ConsumerSpec) -> &str {
+pub fn commit_order(spec: &ConsumerSpec) -> &'static str {
     let is_automatic = spec.configs.get(AUTO_COMMIT).map(|value| value.eq_ignore_ascii_case("true"));
-    match (spec.configs.get(COMMIT), is_automatic) {
-        (Some(order), _) => order,
-        (None, None | Some(false)) if spec.configs.contains_key(OUTPUT_TOPIC) => "after",
+    match (spec.application.commit, is_automatic) {
+        (Some(order), _) => order.text(),
+        (None, None | Some(false)) if spec.application.is_pipeline() => "after",
         (None, Some(false)) => "manual",
         (None, _) => "auto",
     }

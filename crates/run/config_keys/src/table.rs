@@ -69,7 +69,7 @@ table! {
         Linger(LINGER = "linger.ms").optional(&[]);
         TransactionalId(TRANSACTIONAL_ID = "transactional.id").optional(RETRYING);
         TransactionTimeout(TRANSACTION_TIMEOUT = "transaction.timeout.ms").optional(&[Undelivered]);
-        Resend(RESEND = engine::application::RESEND).optional(RETRYING).one_of(&["false", "true"]);
+        Resend(RESEND = engine::spelling::RESEND).optional(RETRYING).one_of(&["false", "true"]);
         BatchSize(BATCH_SIZE = "batch.size");
         BatchRecords(BATCH_RECORDS = "batch.num.messages");
         Compression(COMPRESSION = "compression.type");
@@ -96,7 +96,7 @@ table! {
         Production(PRODUCTION = "production").optional(&[]).one_of(&["true", "false"]);
         /// The number of brokers.
         Brokers(BROKERS = "brokers").listed(REPLICATING);
-        Storage(STORAGE = engine::disk::STORAGE).listed(STORING).one_of(&["persistent", "ephemeral"]);
+        Storage(STORAGE = engine::spelling::STORAGE).listed(STORING).one_of(&["persistent", "ephemeral"]);
         /// The longest time for which a consumer may be offline.
         Away(AWAY = "consumer.away").listed(&[Skipped]);
         OffsetsRetention(OFFSETS_RETENTION = "offsets.retention.minutes").optional(COMMITTING);
@@ -120,13 +120,13 @@ table! {
         ConsumerTopics(TOPIC).listed(&[]);
         /// When and how a consumer commits: `auto`, `store`, `after`, `before` or `transaction`.
         CommitStyle(COMMIT_STYLE = "commit").listed(&[]);
-        Commit(COMMIT = engine::application::COMMIT).optional(COMMITTING).one_of(&["after", "before"])
+        Commit(COMMIT = engine::spelling::COMMIT).optional(COMMITTING).one_of(&["after", "before"])
             .watched().aliases(&["commit-strategy"]);
         AutoCommit(AUTO_COMMIT = "enable.auto.commit").listed(COMMITTING).one_of(&["false", "true"])
             .watched().in_code(&["enableautocommit", "disableautocommit", "greedyautocommit"]);
         AutoStore(AUTO_STORE = "enable.auto.offset.store").listed(COMMITTING).one_of(&["false", "true"])
             .watched().in_code(&["enableautooffsetstore"]);
-        OffsetStore(OFFSET_STORE = engine::application::OFFSET_STORE).optional(COMMITTING).such_as(&["after", "off"]);
+        OffsetStore(OFFSET_STORE = engine::spelling::OFFSET_STORE).optional(COMMITTING).such_as(&["after", "off"]);
         CommitInterval(COMMIT_INTERVAL = "auto.commit.interval.ms").listed(&[Reprocessed]);
         Reset(RESET = "auto.offset.reset").listed(COMMITTING).one_of(&["earliest", "latest"]).harmful(&["latest"])
             .watched().aliases(&["start-offset"]).in_code(&["autooffsetreset", "consumeresetoffset", "frombeginning"]);
@@ -140,7 +140,7 @@ table! {
         GroupProtocol(GROUP_PROTOCOL = "group.protocol").optional(&[]);
         Strategy(STRATEGY = "partition.assignment.strategy").optional(&[]);
         Isolation(ISOLATION = "isolation.level").optional(&[Reprocessed]).watched();
-        PollAhead(POLL_AHEAD = engine::application::POLL_AHEAD).optional(&OF_READS);
+        PollAhead(POLL_AHEAD = engine::spelling::POLL_AHEAD).optional(&OF_READS);
         /// Whether the application produces new records from the records that it consumes, without a transaction.
         Republishes(REPUBLISHES = "republishes").optional(&[Duplicated]).one_of(&["false", "true"]);
         GroupId(GROUP_ID = "group.id");

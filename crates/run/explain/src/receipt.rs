@@ -36,7 +36,9 @@ fn title(run: &RunFacts<'_>, number: u64, command: &Command) -> Option<String> {
         Command::SetWorkload { producer, workload: None } => {
             tr!("{producer} stopped sending", producer = run.label(producer))
         }
-        Command::SetWorkload { producer, .. } => tr!("{producer} is sending", producer = run.label(producer)),
+        Command::SetWorkload { producer, .. } | Command::ResumeWorkload { producer } => {
+            tr!("{producer} is sending", producer = run.label(producer))
+        }
         Command::CommitSync { consumer, .. } => {
             tr!("{consumer} called {method}()", consumer = run.label(consumer), method = "commitSync")
         }

@@ -3,8 +3,8 @@
 //! A variation is a name and a value, such as `protocol` and `cooperative`. [`current()`] reads one from a scenario,
 //! [`apply()`] and [`switch`] change one, and [`carry()`] adapts a run's commands to the changed scenario.
 //!
-//! Nothing is remembered between switches. A config that stops applying stays in the scenario under the prefix
-//! `app.disabled.`, so switching back restores it, also after a share link.
+//! Nothing is remembered between switches. A config that stops applying stays among the client's
+//! `disabled_configs`, so switching back restores it, also after a share link.
 
 mod added;
 mod apply;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use engine::scenario::{Brokers, ProducerSpec};
+use engine::scenario::{Brokers, ConsumerSpec, ProducerSpec};
 use engine::{Command, Scenario};
 use redaction::{hide_url_credentials, is_secret, leading_name};
 
@@ -94,7 +94,7 @@ impl Dropped {
             }
         }
         scenario.producers.iter_mut().for_each(|producer| self.scrub_producer(producer));
-        scenario.consumers.iter_mut().for_each(|consumer| self.scrub_configs(&mut consumer.configs));
+        scenario.consumers.iter_mut().for_each(|consumer| self.scrub_consumer(consumer));
         scenario.share_consumers.iter_mut().for_each(|consumer| self.scrub_configs(&mut consumer.configs));
         scenario.script.iter_mut().for_each(|scripted| self.scrub_command(&mut scripted.command));
     }
@@ -106,7 +106,7 @@ impl Dropped {
             Command::CreateTopic { configs, .. } => self.scrub_configs(configs),
             Command::AlterConfigs { set, .. } | Command::AlterGroupConfigs { set, .. } => self.scrub_configs(set),
             Command::Producer(producer) => self.scrub_producer(producer),
-            Command::Consumer(consumer) => self.scrub_configs(&mut consumer.configs),
+            Command::Consumer(consumer) => self.scrub_consumer(consumer),
             Command::ShareConsumer(consumer) => self.scrub_configs(&mut consumer.configs),
             Command::AlterTopicConfig { name, value, .. } => {
                 *value = value.take().and_then(|value| Some(self.stored(name, &value)?.1.to_string()));
@@ -119,8 +119,19 @@ impl Dropped {
         }
     }
 
+    fn scrub_consumer(&mut self, consumer: &mut ConsumerSpec) {
+        self.scrub_configs(&mut consumer.configs);
+        self.scrub_configs(&mut consumer.disabled_configs);
+        for application in [&mut consumer.application, &mut consumer.disabled_application] {
+            self.scrub_configs(&mut application.producer_configs);
+            let names = application.output_topic.iter_mut().chain(&mut application.transactional_id_prefix);
+            names.for_each(|text| self.scrub_text(text));
+        }
+    }
+
     fn scrub_producer(&mut self, producer: &mut ProducerSpec) {
         self.scrub_configs(&mut producer.configs);
+        self.scrub_configs(&mut producer.disabled_configs);
         if let Some(workload) = &mut producer.workload {
             let prefix = workload.key_pattern.as_mut().map(|pattern| &mut pattern.prefix);
             let values = workload.values.iter_mut().chain(&mut workload.value);

@@ -4,10 +4,8 @@
 
 use engine::client::configs::{self, ConfigLibrary};
 use engine::quota::Entity;
-use engine::{application, pipeline};
+use engine::spelling;
 
-/// The prefix of the cluster configs for network faults.
-const NETWORK_PREFIX: &str = "simulator.network.";
 /// Kafka configs that no simulated node reads.
 const OTHER_NAMES: [&str; 2] = ["bootstrap.controllers", "internal.throw.on.fetch.stable.offset.unsupported"];
 
@@ -21,9 +19,9 @@ pub fn is_known(name: &str) -> bool {
         // The listener's name, and for some configs a SASL mechanism, come before the broker config.
         return rest.match_indices('.').take(2).any(|(at, _)| is_defined(&rest[at + 1..]));
     }
-    let name = name.strip_prefix(application::DISABLED_PREFIX).unwrap_or(name);
-    let name = name.strip_prefix(pipeline::PRODUCER_PREFIX).unwrap_or(name);
-    name.starts_with(NETWORK_PREFIX)
+    let name = name.strip_prefix(spelling::DISABLED_PREFIX).unwrap_or(name);
+    let name = name.strip_prefix(spelling::PRODUCER_PREFIX).unwrap_or(name);
+    [spelling::JITTER_MS, spelling::LOSS_PERCENT, spelling::DROP_RESPONSE].contains(&name)
         || OTHER_NAMES.contains(&name)
         || is_defined(name)
         || configs::is_librdkafka_config(name)
@@ -37,10 +35,10 @@ fn is_defined(name: &str) -> bool {
         configs::broker_definitions(),
         configs::dynamic_only_definitions(),
         configs::group_definitions(),
-        application::DEFINITIONS,
-        application::PRODUCER_DEFINITIONS,
-        pipeline::DEFINITIONS,
-        engine::disk::DEFINITIONS,
+        spelling::CONSUMER_SPELLINGS,
+        spelling::PIPELINE_SPELLINGS,
+        spelling::PRODUCER_SPELLINGS,
+        spelling::BROKER_SPELLINGS,
     ];
     tables.into_iter().flatten().any(|definition| definition.name == name)
 }

@@ -20,10 +20,7 @@ pub(super) fn producer_plan(client: &str, configs: &[(&str, &str)]) -> Rc<Produc
         name: "p".to_string(),
         client: client.to_string(),
         configs: configs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
-        workload: None,
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
+        ..Default::default()
     };
     Rc::new(ProducerPlan::new(&spec, "producer").expect("a test gives settings that make sense"))
 }

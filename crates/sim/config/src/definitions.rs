@@ -52,7 +52,7 @@ mod members;
 mod other;
 mod parse;
 mod remote;
-pub(crate) mod storage;
+pub mod spellings;
 mod suggest;
 mod synonyms;
 mod together;
@@ -475,7 +475,7 @@ pub fn printed(definition: &Definition, value: &str) -> String {
 
 /// Parses a broker config, with the error messages that a broker prints at startup.
 pub fn validate_broker(name: &str, value: &str) -> Result<Value, ConfigRefusal> {
-    match broker::BROKER.iter().chain(storage::DEFINITIONS).find(|definition| definition.name == name) {
+    match broker::BROKER.iter().chain(spellings::BROKER_SPELLINGS).find(|definition| definition.name == name) {
         Some(found) => parse::java(found, value),
         None => Err(suggest::unknown_broker_config(name)),
     }

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use protocol::error::InputError;
 use protocol::scenario::{Brokers, Cluster};
+use protocol::spelling::is_spelling;
 
-use crate::definitions::storage::STORAGE;
 use crate::view::broker_definition;
 
 /// The advice that is shown with each of these warnings.
@@ -20,7 +20,7 @@ pub fn broker_config(name: &str, value: &str) -> Option<String> {
         "group.coordinator.rebalance.protocols" if !value.split(',').any(|it| it.trim() == "classic") => {
             return Some(format!("Kafka does not start unless {name} includes classic, so classic stays enabled."));
         }
-        _ if name == STORAGE || crate::network::is_config(name) => true,
+        _ if is_spelling(name) => true,
         _ => broker_definition(name).is_some_and(|definition| definition.is_modelled),
     };
     (!is_modelled).then(|| format!("The broker config {name} is not simulated, so it has no effect."))

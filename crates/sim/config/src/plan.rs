@@ -11,11 +11,12 @@ use std::rc::Rc;
 
 use protocol::error::InputError;
 use protocol::ids::Name;
+use protocol::limits::{JITTER_MAX, LOSS_PER_MILLION_MAX};
 use protocol::message::{ClusterImage, NewTopic};
-use protocol::scenario::{Preload, Scenario};
+use protocol::scenario::{Network, Preload, Scenario, Storage};
+use protocol::spelling::Spelled;
 use protocol::time::Duration;
 
-use crate::network::NetworkFaults;
 use crate::view::{ConfigView, StaticConfigs};
 
 pub use brokers::{BrokerPlan, Features};
@@ -42,7 +43,10 @@ pub struct ClusterPlan {
     /// The preloaded records, each with the name of its topic.
     pub preloads: Vec<(Name, Preload)>,
     pub delay: Duration,
-    pub network_faults: NetworkFaults,
+    pub jitter: Duration,
+    pub loss_per_million: u32,
+    /// Whether a broker that joins later has ephemeral storage.
+    pub is_ephemeral: bool,
     /// The features and broker configs that have no effect.
     pub ignored: Vec<InputError>,
 }
@@ -51,6 +55,8 @@ impl ClusterPlan {
     /// Validates the cluster, the topics and the network.
     pub fn new(scenario: &Scenario) -> Result<ClusterPlan, InputError> {
         let cluster = &scenario.cluster;
+        scenario.check_spellings("cluster")?;
+        check_network(&scenario.network)?;
         let brokers = brokers::brokers(cluster)?;
         let features = brokers::features(&cluster.features)?;
         let fixed = brokers::static_configs(cluster, features)?;
@@ -74,7 +80,9 @@ impl ClusterPlan {
             topics,
             preloads: topics::preloads(&scenario.topics),
             delay: scenario.network.delay,
-            network_faults: NetworkFaults::new(cluster)?,
+            jitter: scenario.network.jitter.unwrap_or_default(),
+            loss_per_million: scenario.network.loss_per_million.unwrap_or(0),
+            is_ephemeral: cluster.storage == Some(Storage::Ephemeral),
             ignored: crate::ignored::in_cluster(cluster),
             fixed: Rc::new(fixed),
             brokers,
@@ -87,4 +95,16 @@ impl ClusterPlan {
         let mut protocols = view.broker("group.coordinator.rebalance.protocols").split(',');
         self.features.consumer_groups && protocols.any(|protocol| protocol.trim() == "consumer")
     }
+}
+
+fn check_network(network: &Network) -> Result<(), InputError> {
+    if network.jitter > Some(JITTER_MAX) {
+        let text = format!("The jitter is limited to {JITTER_MAX}.");
+        return Err(InputError::new("scenario.config", text).at("network.jitter"));
+    }
+    if network.loss_per_million > Some(LOSS_PER_MILLION_MAX) {
+        let text = format!("At most {LOSS_PER_MILLION_MAX} of a million transmissions can be lost.");
+        return Err(InputError::new("scenario.config", text).at("network.loss_per_million"));
+    }
+    Ok(())
 }

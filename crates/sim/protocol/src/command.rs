@@ -24,8 +24,8 @@ pub use request::RawRequest;
 
 /// An action on the cluster or a client. The field `do` names the action.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(tag = "do", rename_all = "snake_case", deny_unknown_fields)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Command"))]
+#[serde(remote = "Self", tag = "do", rename_all = "snake_case", deny_unknown_fields)]
 pub enum Command {
     /// Creates a topic.
     CreateTopic {
@@ -189,10 +189,19 @@ pub enum Command {
     SetWorkload {
         /// The producer's name.
         producer: String,
-        /// The new workload, whose `start` is measured from now. Omit it to stop sending. An empty workload
-        /// resumes the stopped one at its next record.
+        /// The new workload, whose `start` is measured from now. Omit it to stop sending.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         workload: Option<Workload>,
+    },
+    /// Resumes a producer's stopped workload at its next record, so that `count` stays its total.
+    ResumeWorkload {
+        /// The producer's name.
+        producer: String,
+    },
+    /// Drops a producer's next Produce response and closes that connection. The broker has written the batch by then.
+    DropResponse {
+        /// The producer's name.
+        producer: String,
     },
     /// Drops a producer's connections. Requests in flight are lost.
     Disconnect {

@@ -26,6 +26,7 @@ pub mod shared_list;
 pub mod size;
 pub mod snapshot;
 pub mod spec;
+pub mod spelling;
 pub mod time;
 pub mod topic_names;
 pub mod transaction;

@@ -78,3 +78,9 @@ pub const KEYS_REMEMBERED_MAX: usize = 1_024;
 pub const IGNORED_CONFIGS_MAX: usize = 200;
 /// Client quotas of a cluster: every change copies them all.
 pub const QUOTAS_MAX: usize = 1_000;
+/// Polled records that may wait for a consumer's application.
+pub const POLL_AHEAD_MAX: u32 = 10_000;
+/// The longest random delay of a message.
+pub const JITTER_MAX: crate::time::Duration = crate::time::Duration::from_secs(60);
+/// Lost transmissions in a million.
+pub const LOSS_PER_MILLION_MAX: u32 = 500_000;

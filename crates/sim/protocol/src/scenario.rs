@@ -19,8 +19,8 @@ pub use script::Scripted;
 
 /// The starting state of a simulation: its brokers, topics and clients. It can be written in TOML or JSON.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Scenario"))]
+#[serde(remote = "Self", deny_unknown_fields)]
 pub struct Scenario {
     /// The scenario's name, in lower case with hyphens, such as `my-scenario`.
     pub name: String,
@@ -74,6 +74,9 @@ pub struct Cluster {
     /// Configs for every broker, named as in `server.properties`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub configs: BTreeMap<String, String>,
+    /// The storage of every broker. The default is `persistent`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub storage: Option<Storage>,
     /// Feature levels that differ from a new cluster's, such as `"eligible.leader.replicas.version" = 0`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub features: BTreeMap<String, u16>,
@@ -123,6 +126,20 @@ pub struct BrokerSpec {
     /// Configs for this broker. They override the cluster's.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub configs: BTreeMap<String, String>,
+    /// This broker's storage. It overrides the cluster's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub storage: Option<Storage>,
+}
+
+/// Whether a broker keeps its disk when it restarts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum Storage {
+    /// The broker keeps its logs.
+    Persistent,
+    /// The broker always starts with an empty disk, like a replaced pod with an `emptyDir` volume.
+    Ephemeral,
 }
 
 /// A topic.
@@ -198,6 +215,39 @@ pub struct Network {
     /// The one-way network latency. The default is 0.
     #[serde(default)]
     pub delay: Duration,
+    /// Each message is delayed by a random extra time, up to this long. The default is 0, and the limit is 1 minute.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub jitter: Option<Duration>,
+    /// How many of a million transmissions are lost, so that TCP retransmits them. The default is 0, and the limit is
+    /// 500,000.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub loss_per_million: Option<u32>,
+}
+
+impl Cluster {
+    /// Whether the broker with this id has ephemeral storage. A broker that is not listed has the cluster's storage.
+    pub fn is_ephemeral(&self, broker: u32) -> bool {
+        let own = match &self.brokers {
+            Brokers::List(list) => list.iter().find(|spec| spec.id == broker).and_then(|spec| spec.storage),
+            Brokers::Count(_) => None,
+        };
+        own.or(self.storage) == Some(Storage::Ephemeral)
+    }
+}
+
+impl Storage {
+    /// Reads what [`Storage::text`] returns.
+    pub fn from_text(text: &str) -> Option<Storage> {
+        [Storage::Persistent, Storage::Ephemeral].into_iter().find(|storage| storage.text() == text)
+    }
+
+    /// `persistent` or `ephemeral`.
+    pub fn text(self) -> &'static str {
+        match self {
+            Storage::Persistent => "persistent",
+            Storage::Ephemeral => "ephemeral",
+        }
+    }
 }
 
 // Implemented manually, because an untagged enum's error would not identify the broker or field that is invalid.

@@ -362,6 +362,16 @@ pub enum Fate {
     Aborted,
 }
 
+/// A consume-transform-produce application.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct Pipeline {
+    /// The name of its consumer.
+    pub consumer: Name,
+    /// The topic that it writes to.
+    pub output_topic: Name,
+}
+
 /// A producer instance.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ProducerState"))]
@@ -376,6 +386,8 @@ pub struct ProducerSnapshot {
     pub producer_epoch: Option<u16>,
     /// The configs that were set explicitly.
     pub configs: BTreeMap<Name, Name>,
+    /// The consume-transform-produce application that owns this producer, if one does.
+    pub pipeline: Option<Pipeline>,
     /// The partition count of each topic in the producer's cached metadata.
     pub metadata: BTreeMap<Name, u32>,
     /// When the metadata was last refreshed.

@@ -25,6 +25,7 @@ const STEP_TIME_MAX: Duration = Duration::from_secs(60);
 
 /// Submits a command after removing what must not be stored. [`crate::scrub::Scrubbed`] reports what that was.
 pub(crate) fn act<O: Observer>(timeline: &mut Timeline<O>, mut command: Command) -> Result<Outcome, InputError> {
+    engine::spelling::read_command(&mut command);
     Dropped::default().scrub_command(&mut command);
     timeline.act(command)
 }

@@ -44,15 +44,7 @@ impl Producer {
         reserve_commands(timeline, record_count + COMMANDS)?;
         remove_overridden(&mut configs);
         let name = free_name(timeline, name);
-        let spec = ProducerSpec {
-            name: name.clone(),
-            client: client.to_string(),
-            configs,
-            workload: None,
-            metadata_age: None,
-            random_start: None,
-            only: Vec::new(),
-        };
+        let spec = ProducerSpec { name: name.clone(), client: client.to_string(), configs, ..Default::default() };
         let start = act(timeline, Command::Producer(spec)).map_err(refused)?.command;
         Ok(Producer { name, start })
     }

@@ -276,10 +276,7 @@ fn records_are_counted_and_their_files_shown() {
             ("linger.ms".to_string(), "0".to_string()),
             ("enable.idempotence".to_string(), "false".to_string()),
         ]),
-        workload: None,
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
+        ..Default::default()
     });
     let batch = |offset: u32, position: u32, crc: u32| {
         format!(

@@ -3,10 +3,10 @@
 mod templates;
 
 use config_keys::names::AUTO_COMMIT;
-use engine::application::{COMMIT, DISABLED_PREFIX, OFFSET_STORE, stores_offsets};
 use engine::client::libraries::Library;
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
+use engine::spelling::Spelled;
 
 use crate::program::{Program, Step, quoted};
 use crate::{CodeLine, Language, chosen, comment_sign};
@@ -24,11 +24,9 @@ pub fn consumer_languages(spec: &ConsumerSpec) -> Vec<Language> {
 /// the result only lists its configs.
 pub fn consumer_code(language: Option<Language>, spec: &ConsumerSpec, state: &ConsumerSnapshot) -> Vec<CodeLine> {
     let library = Library::of_consumer(spec.client.as_deref());
-    let has_extras = spec.configs.keys().any(|name| {
-        name.starts_with("app.") && !name.starts_with(DISABLED_PREFIX) && ![COMMIT, OFFSET_STORE].contains(&&**name)
-    });
+    let has_extras = spec.application.poll_ahead.is_some() || spec.application.is_pipeline();
     let is_plain = !spec.subscribe.is_empty() && spec.copy_to.is_none() && !has_extras;
-    let has_calls = |template: &&str| !stores_offsets(&spec.configs) || template.contains("store|");
+    let has_calls = |template: &&str| !spec.application.stores_offsets() || template.contains("store|");
     let found = chosen(language, library.id)
         .filter(|_| is_plain)
         .and_then(|language| Some((language, templates::of(library.id, language).filter(has_calls)?)));
@@ -52,18 +50,18 @@ fn running(state: &ConsumerSnapshot) -> Option<Step> {
 fn commits_automatically(spec: &ConsumerSpec) -> bool {
     match spec.configs.get(AUTO_COMMIT) {
         Some(value) => value.eq_ignore_ascii_case("true"),
-        None => !spec.configs.contains_key(COMMIT) && !spec.configs.contains_key(engine::pipeline::OUTPUT_TOPIC),
+        None => spec.application.commit.is_none() && !spec.application.is_pipeline(),
     }
 }
 
 /// The configs that the application passes to its library.
 fn configs(spec: &ConsumerSpec, library: &Library) -> Vec<(String, String)> {
     let mut configs = spec.configs.clone();
-    configs.retain(|name, _| !name.starts_with("app.") && name != "group.id" && name != "bootstrap.servers");
-    if spec.configs.contains_key(COMMIT) {
+    configs.retain(|name, _| name != "group.id" && name != "bootstrap.servers");
+    if spec.application.commit.is_some() {
         configs.insert(AUTO_COMMIT.to_owned(), "false".to_owned());
     }
-    if stores_offsets(&spec.configs) && library.is_librdkafka() {
+    if spec.application.stores_offsets() && library.is_librdkafka() {
         configs.insert("enable.auto.offset.store".to_owned(), "false".to_owned());
     }
     // The Java client requires an assignor's fully qualified class name, although the simulator does not.
@@ -78,8 +76,8 @@ fn filled(template: &str, spec: &ConsumerSpec, library: &Library) -> Program {
     let group = quoted(spec.configs.get("group.id").map_or("", String::as_str));
     let topics = Vec::from_iter(spec.subscribe.iter().map(|topic| quoted(topic))).join(", ");
     let applies = |tag: &str| match tag {
-        "before" | "after" => spec.configs.get(COMMIT).is_some_and(|order| order.trim() == tag),
-        "store" => stores_offsets(&spec.configs),
+        "before" | "after" => spec.application.commit.is_some_and(|order| order.text() == tag),
+        "store" => spec.application.stores_offsets(),
         "auto" => commits_automatically(spec),
         "manual" => !commits_automatically(spec),
         _ => true,
@@ -107,7 +105,9 @@ fn settings(spec: &ConsumerSpec, library: &Library) -> Program {
     let mut program = Program::default();
     program
         .lines(&format!("# Example code is not available for this {} consumer. These are its settings.", library.name));
-    for (name, value) in &engine::application::enabled(&spec.configs) {
+    let enabled =
+        ConsumerSpec { configs: spec.configs.clone(), application: spec.application.clone(), ..Default::default() };
+    for (name, value) in enabled.spelled_configs() {
         program.lines(&format!("{name}: {value}"));
     }
     let sources = spec.subscribe.iter().chain(&spec.assign).chain(&spec.pattern).chain(&spec.re2j);
@@ -126,7 +126,7 @@ fn add_defaults(program: &mut Program, sign: &str, spec: &ConsumerSpec, library:
             program.lines(&format!("{sign}   {name}={value}"));
         }
     }
-    let changes_store = stores_offsets(&spec.configs) || spec.configs.contains_key("enable.auto.offset.store");
+    let changes_store = spec.application.stores_offsets() || spec.configs.contains_key("enable.auto.offset.store");
     if commits_automatically(spec) && !changes_store {
         program.lines(&format!("{sign}   commits {}", library.commit.summary()));
     }

@@ -194,7 +194,6 @@ mod tests {
     fn check(client: &str, language: Language, expected: &str) {
         let mut producer = producer(client);
         producer.configs.insert("linger.ms".into(), "20".into());
-        producer.configs.insert(engine::application::DISABLED_TRANSACTIONAL_ID.into(), "billing".into());
         let lines = code(Some(language), &producer, &Scenario::empty(1));
         assert!(lines.iter().all(|line| !line.text.contains("disabled")), "{lines:#?}");
         assert!(lines.iter().any(|line| line.text.contains(expected)), "{expected}: {lines:#?}");
@@ -229,7 +228,7 @@ mod tests {
         for library in engine::client::libraries::LIBRARIES {
             for order in ["before", "after"] {
                 spec.client = Some(library.id.into());
-                spec.configs.insert(engine::application::COMMIT.into(), order.into());
+                spec.application.commit = engine::scenario::CommitOrder::from_text(order);
                 let lines = consumer_code(None, &spec, &state);
                 assert_eq!(lines.iter().filter(|line| line.is_running).count(), 1, "{lines:#?}");
                 let text: String = lines.iter().map(|line| line.text.to_lowercase()).collect();

@@ -183,12 +183,9 @@ impl Facts {
         let value = last
             .and_then(|last| last.record.value.as_ref())
             .map_or_else(|| first_value(&workload), |value| short(value));
-        let is_of_application =
-            |name: &str| engine::pipeline::is_config(name) || name.starts_with(engine::application::DISABLED_PREFIX);
-        let configs = producer.configs.iter().filter(|(name, _)| !is_of_application(name));
         Facts {
             client,
-            configs: configs.map(|(name, value)| (name.to_string(), value.to_string())).collect(),
+            configs: producer.configs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
             topic,
             has_more_keys: workload.keys.len() > KEYS || workload.key_pattern.is_some(),
             keys,

@@ -51,7 +51,13 @@ fn keeps(event: &Event) -> bool {
     match &event.kind {
         EventKind::RecordPartitioned { record, .. } => record.key.is_some(),
         EventKind::CommandApplied { command, .. } => {
-            matches!(**command, Command::Producer(_) | Command::SetWorkload { .. } | Command::Send { .. })
+            matches!(
+                **command,
+                Command::Producer(_)
+                    | Command::SetWorkload { .. }
+                    | Command::ResumeWorkload { .. }
+                    | Command::Send { .. }
+            )
         }
         EventKind::MetadataRefreshed { client, .. } => matches!(client, NodeId::Producer { .. }),
         EventKind::TopicCreated { .. } | EventKind::TopicDeleted { .. } | EventKind::PartitionsCreated { .. } => true,
@@ -83,7 +89,7 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                     let client = crate::library::client(spec).name;
                     beats.push(slide.key_moment(tr!("{producer} started with {client}"), Tone::Accent).short(client));
                 }
-                Command::SetWorkload { .. } => {
+                Command::SetWorkload { .. } | Command::ResumeWorkload { .. } => {
                     // The same keys again change nothing by themselves, so the first record joins this beat.
                     beats.push(Beat::at(event, RECORD_MILLIS));
                     last_record = Some((beats.len(), event.moment.time.0));
@@ -463,9 +469,7 @@ fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
             client: "java".to_owned(),
             configs: BTreeMap::new(),
             workload,
-            metadata_age: None,
-            random_start: None,
-            only: Vec::new(),
+            ..Default::default()
         }),
     };
     let commands: Vec<Command> = create.into_iter().chain([send]).collect();

@@ -54,7 +54,7 @@ impl Trace<'_> {
     /// The key moment of a broker's start.
     pub fn broker_started(&self, broker: u32) -> Milestone {
         let started = tr!("Broker {broker} started");
-        if engine::disk::is_ephemeral(&self.scenario.cluster, broker) {
+        if self.scenario.cluster.is_ephemeral(broker) {
             return Milestone::new(tr!("Broker {broker} came back with an empty disk"), Tone::Warn).short(started);
         }
         Milestone::new(started, Tone::Good)

@@ -323,10 +323,8 @@ impl View {
         // The clients' configs show which Kafka features the scenario uses.
         has_group |= consumers.iter().any(|spec| spec.configs.contains_key("group.id") && spec.assign.is_empty());
         let has_transactions = producers.iter().any(|spec| spec.configs.contains_key("transactional.id"))
-            || consumers.iter().any(|spec| spec.configs.contains_key(engine::pipeline::TRANSACTIONAL_ID_PREFIX));
-        let has_pipeline = consumers
-            .iter()
-            .any(|spec| spec.copy_to.is_some() || spec.configs.contains_key(engine::pipeline::OUTPUT_TOPIC));
+            || consumers.iter().any(|spec| spec.application.is_transactional());
+        let has_pipeline = consumers.iter().any(|spec| spec.copy_to.is_some() || spec.application.is_pipeline());
 
         // List the views in order of preference, each with the condition under which it has something to show.
         let views = [

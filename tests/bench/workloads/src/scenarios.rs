@@ -28,9 +28,7 @@ fn cluster(brokers: u32, partitions: u32, every: Duration, burst: u32) -> Scenar
                 burst: Some(burst),
                 ..Workload::default()
             }),
-            metadata_age: None,
-            random_start: None,
-            only: Vec::new(),
+            ..Default::default()
         });
     }
     scenario

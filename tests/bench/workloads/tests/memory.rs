@@ -23,7 +23,7 @@ fn run(scenario: Scenario, millis: u64) -> Timeline {
 fn transforming() -> Scenario {
     let mut scenario = partitioned(3, 6, 2_000);
     for consumer in &mut scenario.consumers {
-        consumer.configs.insert("app.output.topic".to_string(), "output".to_string());
+        consumer.application.output_topic = Some("output".to_string());
     }
     scenario
 }

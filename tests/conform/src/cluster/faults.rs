@@ -62,7 +62,7 @@ impl Replay {
         let command = match verb {
             "cut_from_controller" => Command::CutLink { from: from()?, to },
             "reconnect_to_controller" => Command::HealLink { from: from()?, to },
-            _ => engine::drop_response(text(step, "p")?),
+            _ => Command::DropResponse { producer: text(step, "p")?.to_owned() },
         };
         self.act(command).map(drop)
     }

@@ -175,15 +175,7 @@ fn expect_any_pause(expected: &mut Value, got: &Value) {
 
 /// A producer with these configs, without a name.
 pub(super) fn java(configs: BTreeMap<String, String>) -> ProducerSpec {
-    ProducerSpec {
-        name: String::new(),
-        client: "java".to_owned(),
-        configs,
-        workload: None,
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
-    }
+    ProducerSpec { name: String::new(), client: "java".to_owned(), configs, ..Default::default() }
 }
 
 /// An exception as the recording shows it: thrown, or of a Future.

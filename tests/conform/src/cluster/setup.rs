@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::disk::{EPHEMERAL, STORAGE};
+use engine::scenario::Storage;
 use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec};
 use engine::{Scenario, Time, Timeline};
 use serde_json::Value;
@@ -65,7 +65,7 @@ fn broker(id: u32, case: &Value) -> Result<BrokerSpec, String> {
         if is_empty.contains(&false) {
             return Err(format!("broker {id} must have an empty disk at every start or at none"));
         }
-        spec.configs.insert(STORAGE.to_owned(), EPHEMERAL.to_owned());
+        spec.storage = Some(Storage::Ephemeral);
     }
     Ok(spec)
 }

@@ -211,10 +211,7 @@ impl Play<'_> {
                 name: PRODUCER.to_owned(),
                 client: "java".to_owned(),
                 configs: BTreeMap::from([("linger.ms".to_owned(), "0".to_owned())]),
-                workload: None,
-                metadata_age: None,
-                random_start: None,
-                only: Vec::new(),
+                ..Default::default()
             }))?;
         }
         let (topic, partition) = partition(arguments)?;

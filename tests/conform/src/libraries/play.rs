@@ -76,7 +76,7 @@ impl Play<'_> {
             Step::HoldFetches { broker } => self.act(Command::HoldFetches { broker: *broker })?,
             Step::ReleaseFetches { broker } => self.act(Command::ReleaseFetches { broker: *broker })?,
             Step::KillBroker { broker } => self.act(Command::KillBroker { broker: *broker })?,
-            Step::DropResponse { p } => self.act(engine::drop_response(p))?,
+            Step::DropResponse { p } => self.act(Command::DropResponse { producer: p.to_string() })?,
             Step::SleepMs { ms } => self.pass(Duration::from_millis(*ms)),
             Step::AwaitLeader { broker } => self.run_until(&|play| play.leader() == Some(*broker))?,
             Step::AwaitReplicated | Step::AwaitOthers | Step::AwaitAppend => self.pass(SETTLING),
@@ -156,7 +156,7 @@ impl Play<'_> {
 
     /// Submits a command in JSON form, in which optional fields can be omitted. Returns the command's number.
     fn submit(&mut self, command: &Value) -> Result<u64, String> {
-        let command = Command::deserialize(command).map_err(|error| error.to_string())?;
+        let command = <Command as Deserialize>::deserialize(command).map_err(|error| error.to_string())?;
         self.timeline.submit(command).map_err(|error| error.to_string())
     }
 

@@ -86,10 +86,7 @@ impl Play<'_> {
                 name: PRODUCER.to_owned(),
                 client: "java".to_owned(),
                 configs: BTreeMap::new(),
-                workload: None,
-                metadata_age: None,
-                random_start: None,
-                only: Vec::new(),
+                ..Default::default()
             }))?;
         }
         let place = partition(arguments)?;

@@ -98,7 +98,7 @@ impl Generator {
             scenario["cluster"]["controller_failover"] = self.draw("duration");
         }
         if scenario["seed"].as_u64().is_some_and(|seed| seed.is_multiple_of(8)) {
-            added.insert(engine::disk::STORAGE.to_string(), engine::disk::EPHEMERAL.into());
+            scenario["cluster"]["storage"] = "ephemeral".into();
         }
         added.into_iter().for_each(|(name, value)| scenario["cluster"]["configs"][name] = value);
         scenario

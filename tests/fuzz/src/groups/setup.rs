@@ -118,9 +118,7 @@ fn producer(random: &mut Stream, topic: &str) -> ProducerSpec {
         client: "java".to_string(),
         configs: BTreeMap::new(),
         workload: Some(workload),
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
+        ..Default::default()
     }
 }
 

@@ -84,10 +84,7 @@ pub(super) fn producer(random: &mut Stream, name: &str) -> ProducerSpec {
         name: name.to_string(),
         client: if is_java { "java" } else { "librdkafka" }.to_string(),
         configs,
-        workload: None,
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
+        ..Default::default()
     }
 }
 

@@ -130,6 +130,7 @@ fn killed_mid_instant() -> (Shared, Timeline<RunStats>) {
 fn with_more_entries(mut shared: Shared, count: u64) -> Shared {
     let LinkScenario::Full(scenario) = &mut shared.scenario else { panic!("the scenario is in the link") };
     scenario.script.extend((0..count).map(|index| engine::scenario::Scripted {
+        after_entries: None,
         at: Duration::from_millis(550 + index),
         command: Command::HealLink { from: "broker-1".into(), to: "broker-3".into() },
         only: Vec::new(),

@@ -142,7 +142,7 @@ fn ephemeral(seed: u64) -> Recording {
 }
 
 fn on_ephemeral_storage(mut recording: Recording) -> Recording {
-    recording.scenario.cluster.configs.insert(engine::disk::STORAGE.into(), engine::disk::EPHEMERAL.into());
+    recording.scenario.cluster.storage = Some(engine::scenario::Storage::Ephemeral);
     recording
 }
 
@@ -160,7 +160,7 @@ fn forgetful(seed: u64) -> Recording {
 fn polling_ahead(seed: u64) -> Recording {
     let mut recording = fuzz::groups::record(seed);
     for consumer in &mut recording.scenario.consumers {
-        consumer.configs.insert("app.poll.ahead".to_string(), "5".to_string());
+        consumer.application.poll_ahead = Some(5);
         consumer.processing = Some(Duration::from_millis(700));
     }
     recording
@@ -170,7 +170,8 @@ fn polling_ahead(seed: u64) -> Recording {
 fn resending(seed: u64) -> Recording {
     let mut recording = careless(seed);
     for producer in recording.scenario.producers.iter_mut().filter(|it| it.client == "java") {
-        producer.configs.extend([("app.resend".into(), "true".into()), ("retries".into(), "1".into())]);
+        producer.application.resend = Some(true);
+        producer.configs.insert("retries".into(), "1".into());
     }
     recording
 }
@@ -178,7 +179,7 @@ fn resending(seed: u64) -> Recording {
 /// A random group whose members write what they read to another topic.
 fn applications(seed: u64) -> Recording {
     let convert = |spec: &mut ConsumerSpec| {
-        spec.configs.insert("app.output.topic".to_string(), "output".to_string());
+        spec.application.output_topic = Some("output".to_string());
         (spec.subscribe, spec.pattern, spec.re2j) = (vec!["orders".to_string()], None, None);
         spec.processing = Some(Duration::from_millis(30));
     };

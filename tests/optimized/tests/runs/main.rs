@@ -21,6 +21,7 @@ mod progress;
 mod replication;
 mod scripts;
 mod share_groups;
+mod spellings;
 mod totals;
 mod transactions;
 mod warnings;

@@ -181,7 +181,9 @@ fn of_senders(run: &FigureRun, picture: &Picture, scenario: &Scenario) -> Option
     let sends = |name: &&str| {
         let mut shown = scenario.script.iter().filter(|it| (run.compiled.from..run.compiled.at).contains(&it.at));
         shown.any(|it| match &it.command {
-            Command::Send { producer, .. } | Command::SetWorkload { producer, workload: Some(_) } => producer == name,
+            Command::Send { producer, .. }
+            | Command::SetWorkload { producer, workload: Some(_) }
+            | Command::ResumeWorkload { producer } => producer == name,
             _ => false,
         })
     };

@@ -215,7 +215,7 @@ fn partitions_of_kafkas_own_topics_do_not_count() {
     // Kafka's own topics have three replicas.
     scenario.cluster.brokers = engine::scenario::Brokers::Count(3);
     let init = engine::Command::InitTransactions { producer: "orders".into(), timeout_ms: None };
-    scenario.script.push(engine::scenario::Scripted { at: engine::Duration(0), command: init, only: Vec::new() });
+    scenario.script.push(engine::scenario::Scripted::new(engine::Duration(0), None, init));
     let mut player = Player::new(vec![(scenario, Vec::new())]).expect("the scenario is valid");
     play_to_end(&mut player);
     assert!(player.snapshot(0, 0).topics.iter().any(|topic| topic.is_internal));

@@ -102,10 +102,12 @@ fn navigation<'a>(picture: &'a Picture, dice: &mut Dice) -> Option<&'a Action> {
 
 fn save(player: &Player, file: &str) {
     let mut scenario = player.timeline(0).scenario().clone();
-    scenario.script.extend(player.timeline(0).commands().iter().map(|timed| Scripted {
-        at: Duration(timed.moment.time.0),
-        command: Command::clone(&timed.command),
-        only: Vec::new(),
-    }));
+    scenario.script.extend(
+        player
+            .timeline(0)
+            .commands()
+            .iter()
+            .map(|timed| Scripted::new(Duration(timed.moment.time.0), None, Command::clone(&timed.command))),
+    );
     std::fs::write(file, course::scenario_to_toml(&scenario)).expect("the folder is writable");
 }

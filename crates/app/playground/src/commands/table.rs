@@ -125,6 +125,8 @@ entries! { PRODUCERS
     "set_workload" "Change a producer's workload" "producer.send()" "Sets which records the application sends continuously." [
         PRODUCER, required("workload.topic", "Topic", Pick(Names::Topics), "{topic}"), KEYS, VALUES, EVERY, BURST, COUNT,
         SKEW, optional("workload.value_size", "Value size in bytes (replaces the texts)", Number, ""), PER_TRANSACTION];
+    "resume_workload" "Resume a producer's workload" "producer.send()" "The application continues with its next record." [
+        PRODUCER];
     "set_workload" "Stop a producer's workload" "producer.send()" "The application stops sending; the producer stays open." [
         PRODUCER];
     "partitions_for" "Fetch a topic's metadata" "producer.partitionsFor()" "Blocks until the metadata is available." [
@@ -145,8 +147,8 @@ entries! { TRANSACTIONS
          transactions." [
         required("name", "Name", Text, "{new_consumer}"), required("configs.group.id", "Group", Text, "{new_group}"),
         required("subscribe", "Input topics", List, "{topic}"),
-        required("configs.app.output.topic", "Output topic", Text, "{output_topic}"),
-        optional("configs.app.transactional.id.prefix", "transactional.id prefix", Text, "{new_group}-"),
+        required("application.output_topic", "Output topic", Text, "{output_topic}"),
+        optional("application.transactional_id_prefix", "transactional.id prefix", Text, "{new_group}-"),
         PROCESSING, optional("configs", "Configs", Pairs, "auto.offset.reset=earliest\nisolation.level=read_committed")];
     "init_transactions" "Initialize transactions" "producer.initTransactions()"
         "Gets a producer id and fences older instances with the same transactional.id." [TRANSACTIONAL, LIBRDKAFKA_TIMEOUT];
@@ -262,6 +264,8 @@ entries! { FAULTS
     "crash" "Crash a client" "SIGKILL" "The client loses its buffers and does not leave its group." [CLIENT];
     "freeze" "Freeze a client" "SIGSTOP" "The client stops responding, as in a long GC pause. Its connections stay open." [CLIENT];
     "thaw" "Unfreeze a client" "SIGCONT" "The frozen process continues." [Field { default: "{frozen}", ..CLIENT }];
+    "drop_response" "Drop a producer's next response" "TCP reset"
+        "The broker writes the next batch, but the connection breaks before the response arrives." [PRODUCER];
     "disconnect" "Disconnect a producer" "TCP reset" "The producer's connections break, and its in-flight requests are lost." [PRODUCER];
     "cut_link" "Cut a link" "Network partition" "Drops all messages between two nodes." [FROM, TO];
     "slow_link" "Slow down a link" "Network latency" "Delays all messages between two nodes." [

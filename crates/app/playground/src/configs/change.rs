@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use engine::client::configs;
 use engine::client::libraries::Library;
-use engine::scenario::{ConsumerSpec, Plan, ProducerSpec, ShareConsumerSpec};
+use engine::scenario::{Plan, ShareConsumerSpec};
 use engine::snapshot::ClientProcess;
+use engine::spelling::{self, Spelled};
 use engine::{Command, InputError, Observer, Timeline};
 use moves::actions;
 use moves::variation::{self, OFFSET_RESET};
@@ -56,7 +57,7 @@ pub fn change<O: Observer>(
 pub fn blamed<'a>(error: &InputError, edits: &'a [Edit]) -> Option<&'a Edit> {
     let named_in =
         |text: &str| edits.iter().filter(|edit| text.contains(&edit.name)).max_by_key(|edit| edit.name.len());
-    named_in(&error.path).or_else(|| named_in(&error.message)).or(edits.last())
+    named_in(&spelling::spelled_path(&error.path)).or_else(|| named_in(&error.message)).or(edits.last())
 }
 
 fn refuse_secrets(edits: &[Edit]) -> Result<(), InputError> {
@@ -76,13 +77,13 @@ fn commands<O: Observer>(timeline: &Timeline<O>, owner: &Owner, edits: &[Edit]) 
     let delete = resets.iter().map(|edit| edit.name.clone()).collect();
     let is_read_only = |name: &&String| {
         !configs::is_dynamic(name)
-            && configs::broker_definitions().iter().chain(engine::disk::DEFINITIONS).any(|known| known.name == *name)
+            && configs::broker_definitions().iter().chain(spelling::BROKER_SPELLINGS).any(|known| known.name == *name)
     };
     if let (Owner::Brokers | Owner::Broker(_), Some(name)) = (owner, set.keys().find(is_read_only)) {
         let text = format!("Cannot update these configs dynamically: [{name}].");
         return Err(InputError::new("configs.read_only", text).hint("Choose \"From the start\" to change it."));
     }
-    let commands = match owner {
+    let mut commands = match owner {
         Owner::Brokers => vec![Command::AlterConfigs { topic: None, broker: None, set, delete }],
         Owner::Broker(id) => vec![Command::AlterConfigs { topic: None, broker: Some(*id), set, delete }],
         Owner::Topic(name) => vec![Command::AlterConfigs { topic: Some(name.clone()), broker: None, set, delete }],
@@ -93,6 +94,8 @@ fn commands<O: Observer>(timeline: &Timeline<O>, owner: &Owner, edits: &[Edit]) 
             restart(timeline, owner, configs).ok_or_else(|| owner.missing())?
         }
     };
+    commands.iter_mut().for_each(spelling::read_command);
+
     // A client that fails to close cleanly is restarted all the same.
     let is_about_configs = |command: &Command| !matches!(command, Command::CloseConsumer { .. });
     let errors = commands.iter().zip(rehearse(timeline, &commands)?);
@@ -123,11 +126,11 @@ pub(super) fn running<O: Observer>(
 ) -> Result<(Configs, &'static Library), InputError> {
     let found = match owner {
         Owner::Producer(name) => {
-            starts(timeline).producer(name, timeline.moment()).map(|it| (it.configs, Library::of(&it.client)))
+            starts(timeline).producer(name, timeline.moment()).map(|it| (it.spelled_configs(), Library::of(&it.client)))
         }
         Owner::Consumer(name) => starts(timeline)
             .consumer(name, timeline.moment())
-            .map(|it| (it.configs, Library::of_consumer(it.client.as_deref()))),
+            .map(|it| (it.spelled_configs(), Library::of_consumer(it.client.as_deref()))),
         Owner::ShareConsumer(name) => {
             starts(timeline).share_consumer(name, timeline.moment()).map(|it| (it.configs, Library::of("java")))
         }
@@ -141,16 +144,15 @@ fn restart<O: Observer>(timeline: &Timeline<O>, owner: &Owner, configs: Configs)
     let snapshot = timeline.snapshot(0);
     let (stop, start) = match owner {
         Owner::Producer(name) => {
-            return Some(actions::restart_producer(ProducerSpec {
-                configs,
-                ..starts(timeline).producer(name, timeline.moment())?
-            }));
+            let mut spec = starts(timeline).producer(name, timeline.moment())?;
+            spec.edit_configs(|own| *own = configs);
+            return Some(actions::restart_producer(spec));
         }
         Owner::Consumer(name) => {
             let consumer = snapshot.consumers.iter().find(|consumer| *consumer.name == **name)?;
-            let before = starts(timeline).consumer(name, timeline.moment())?;
-            let had_reset = before.configs.contains_key(OFFSET_RESET);
-            let mut spec = ConsumerSpec { configs, ..before };
+            let mut spec = starts(timeline).consumer(name, timeline.moment())?;
+            let had_reset = spec.configs.contains_key(OFFSET_RESET);
+            spec.edit_configs(|own| *own = configs);
             if had_reset {
                 variation::pin_default_reset(&mut spec);
             }

@@ -1,6 +1,7 @@
 //! Changes the config that the "Why?" panel names, as if it had always had the new value.
 
 use engine::client::libraries::Library;
+use engine::spelling::Spelled;
 use engine::{Command, InputError, Observer, Scenario, Timeline};
 use explain::RunEntity;
 
@@ -79,12 +80,12 @@ pub(crate) fn applied<O: Observer>(
             (Command::Producer(spec), Owner::Producer(name))
                 if spec.name == *name && is_same(Library::of(&spec.client)) =>
             {
-                apply(&mut spec.configs)
+                spec.edit_configs(apply)
             }
             (Command::Consumer(spec), Owner::Consumer(name))
                 if spec.name == *name && is_same(Library::of_consumer(spec.client.as_deref())) =>
             {
-                apply(&mut spec.configs)
+                spec.edit_configs(apply)
             }
             (Command::ShareConsumer(spec), Owner::ShareConsumer(name)) if spec.name == *name => {
                 apply(&mut spec.configs);

@@ -5,6 +5,7 @@ use std::fmt;
 
 use engine::client::libraries::Library;
 use engine::scenario::{BrokerSpec, Brokers, Scripted};
+use engine::spelling::Spelled;
 use engine::{Command, Duration, InputError, Scenario, Snapshot, pipeline};
 
 use super::{Configs, When};
@@ -85,11 +86,11 @@ impl Owner {
         let scenario = scenario.chosen();
         let java = |configs: &Configs| (configs.clone(), Library::of("java"));
         let found = match self {
-            Owner::Brokers => Some(java(&scenario.cluster.configs)),
+            Owner::Brokers => Some(java(&scenario.spelled_configs())),
             Owner::Broker(id) => {
                 broker_list(&scenario).into_iter().find(|broker| broker.id == *id).map(|mut broker| {
-                    broker.configs.extend(broker.rack.map(|rack| (RACK.to_string(), rack)));
-                    java(&broker.configs)
+                    broker.configs.extend(broker.rack.take().map(|rack| (RACK.to_string(), rack)));
+                    java(&broker.spelled_configs())
                 })
             }
             Owner::Topic(name) => scenario.topics.iter().find(|it| it.name == *name).map(|it| java(&it.configs)),
@@ -99,11 +100,11 @@ impl Owner {
             }
             Owner::Producer(name) => {
                 let spec = scenario.producers.iter().find(|spec| spec.name == *name);
-                spec.map(|spec| (spec.configs.clone(), Library::of(&spec.client)))
+                spec.map(|spec| (spec.spelled_configs(), Library::of(&spec.client)))
             }
             Owner::Consumer(name) => {
                 let spec = scenario.consumers.iter().find(|spec| spec.name == *name);
-                spec.map(|spec| (spec.configs.clone(), Library::of_consumer(spec.client.as_deref())))
+                spec.map(|spec| (spec.spelled_configs(), Library::of_consumer(spec.client.as_deref())))
             }
             Owner::ShareConsumer(name) => {
                 scenario.share_consumers.iter().find(|spec| spec.name == *name).map(|spec| java(&spec.configs))
@@ -119,12 +120,12 @@ impl Owner {
     pub(super) fn with_initial(&self, scenario: &Scenario, edit: &dyn Fn(&mut Configs)) -> Scenario {
         let mut next = scenario.clone();
         match self {
-            Owner::Brokers => edit(&mut next.cluster.configs),
+            Owner::Brokers => next.edit_configs(edit),
             Owner::Broker(id) => {
                 let mut brokers = broker_list(scenario);
                 for broker in brokers.iter_mut().filter(|broker| broker.id == *id) {
                     broker.configs.extend(broker.rack.take().map(|rack| (RACK.to_string(), rack)));
-                    edit(&mut broker.configs);
+                    broker.edit_configs(edit);
                     broker.rack = broker.configs.remove(RACK);
                 }
                 next.cluster.brokers = Brokers::List(brokers);
@@ -139,16 +140,16 @@ impl Owner {
                 next.script.retain(|scripted| initial_group_configs(scripted, id).is_none());
                 if !set.is_empty() {
                     let command = Command::AlterGroupConfigs { group: id.clone(), set, delete: Vec::new() };
-                    next.script.insert(0, Scripted { at: Duration::ZERO, command, only: Vec::new() });
+                    next.script.insert(0, Scripted::new(Duration::ZERO, None, command));
                 }
             }
             Owner::Producer(name) => {
-                next.producers.iter_mut().filter(|it| it.name == *name).for_each(|it| edit(&mut it.configs));
+                next.producers.iter_mut().filter(|it| it.name == *name).for_each(|it| it.edit_configs(edit));
             }
             Owner::Consumer(name) => {
                 for spec in next.consumers.iter_mut().filter(|it| it.name == *name) {
                     let had_reset = spec.configs.contains_key(moves::variation::OFFSET_RESET);
-                    edit(&mut spec.configs);
+                    spec.edit_configs(edit);
                     if had_reset {
                         moves::variation::pin_default_reset(spec);
                     }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use config_keys::names::AUTO_COMMIT;
 use engine::client::configs::{self, Definition, Kind, Valid, Warning};
 use engine::client::libraries::Library;
-use engine::pipeline::{self, PRODUCER_PREFIX};
-use engine::{InputError, Observer, Timeline, application};
+use engine::spelling::{self, PRODUCER_PREFIX};
+use engine::{InputError, Observer, Timeline};
 
 use super::values::{Inherited, current, initially_inherited};
 use super::{Configs, Owner, When};
@@ -75,7 +75,7 @@ impl Sheet {
         };
         let mut sheet = Sheet { owner: owner.clone(), library, rows: Vec::new() };
         let mut listed = sheet.filled(when, &own, &inherited);
-        if matches!(owner, Owner::Consumer(_)) && own.contains_key(pipeline::OUTPUT_TOPIC) {
+        if matches!(owner, Owner::Consumer(_)) && own.contains_key(spelling::OUTPUT_TOPIC) {
             let strip = |(name, value): (&String, &String)| {
                 Some((name.strip_prefix(PRODUCER_PREFIX)?.to_string(), value.clone()))
             };
@@ -103,7 +103,7 @@ impl Sheet {
             Owner::Brokers | Owner::Broker(_) => configs::validate_broker(name, "").err().map(|it| it.to_string()),
             Owner::Topic(_) => configs::validate_topic(name, "").err().map(|refusal| refusal.to_string()),
             Owner::Group(_) => None,
-            _ if name.starts_with(application::DISABLED_PREFIX) => Some(
+            _ if name.starts_with(spelling::DISABLED_PREFIX) => Some(
                 "One of the switches has disabled this config. To restore the config, set that switch to its \
                      previous value."
                     .to_owned(),
@@ -130,7 +130,7 @@ impl Sheet {
         let definitions = definitions(&self.owner, self.library, when);
         let adjusted = match self.owner {
             Owner::Producer(_) => self.library.check_producer(own).unwrap_or_default(),
-            Owner::Consumer(_) if own.contains_key(pipeline::OUTPUT_TOPIC) && !own.contains_key(AUTO_COMMIT) => {
+            Owner::Consumer(_) if own.contains_key(spelling::OUTPUT_TOPIC) && !own.contains_key(AUTO_COMMIT) => {
                 let text = "The application commits its offsets itself.".to_string();
                 vec![Warning { name: AUTO_COMMIT.to_string(), value: "false".to_string(), text }]
             }
@@ -239,25 +239,25 @@ pub(super) fn definitions(owner: &Owner, library: &'static Library, when: When) 
     match owner {
         Owner::Brokers | Owner::Broker(_) => {
             let dynamic = configs::dynamic_only_definitions().iter().filter(|_| when == When::Now);
-            configs::broker_definitions().iter().chain(engine::disk::DEFINITIONS).chain(dynamic).collect()
+            configs::broker_definitions().iter().chain(spelling::BROKER_SPELLINGS).chain(dynamic).collect()
         }
         Owner::Topic(_) => configs::topic_definitions().iter().collect(),
         Owner::Group(_) => configs::group_definitions().iter().collect(),
         Owner::Producer(_) if library.dialect == configs::Dialect::Java => {
-            configs::definitions(library.dialect.configs()).iter().chain(application::PRODUCER_DEFINITIONS).collect()
+            configs::definitions(library.dialect.configs()).iter().chain(spelling::PRODUCER_SPELLINGS).collect()
         }
         Owner::Producer(_) => configs::definitions(library.dialect.configs())
             .iter()
             .filter(|it| library.why_lacking(it.name).is_none())
             .collect(),
         Owner::Consumer(_) if library.is_librdkafka() => configs::librdkafka_consumer_definitions()
-            .chain(application::DEFINITIONS)
-            .chain(pipeline::DEFINITIONS)
+            .chain(spelling::CONSUMER_SPELLINGS)
+            .chain(spelling::PIPELINE_SPELLINGS)
             .collect(),
         Owner::Consumer(_) => configs::consumer_definitions()
             .iter()
-            .chain(application::DEFINITIONS)
-            .chain(pipeline::DEFINITIONS)
+            .chain(spelling::CONSUMER_SPELLINGS)
+            .chain(spelling::PIPELINE_SPELLINGS)
             .collect(),
         Owner::ShareConsumer(_) => configs::consumer_definitions().iter().collect(),
     }

@@ -6,6 +6,7 @@ use engine::client::configs;
 use engine::client::libraries::Library;
 use engine::config_view::{ConfigEntry, ConfigSource, ConfigsOf};
 use engine::scenario::TopicSpec;
+use engine::spelling::Spelled;
 use engine::{InputError, Observer, Scenario, Simulation, Time, Timeline};
 
 use super::change::running;
@@ -27,7 +28,7 @@ pub(super) fn current<O: Observer>(
         let (own, of_brokers) = split(timeline.configs(&of).ok_or_else(|| owner.missing())?);
         Ok::<_, InputError>((own, vec![of_brokers]))
     };
-    let of_cluster = ("Static broker config", scenario.cluster.configs.clone());
+    let of_cluster = ("Static broker config", scenario.spelled_configs());
     let (own, inherited) = match owner {
         Owner::Brokers => (owned(&timeline.snapshot(0).broker_defaults), vec![of_cluster]),
         Owner::Broker(id) => {
@@ -50,7 +51,7 @@ pub(super) fn current<O: Observer>(
 /// What the owner inherits in the initial state.
 pub(super) fn initially_inherited(scenario: &Scenario, owner: &Owner) -> Result<Inherited, InputError> {
     let of = match owner {
-        Owner::Broker(_) => return Ok(vec![("Config of all brokers", scenario.cluster.configs.clone())]),
+        Owner::Broker(_) => return Ok(vec![("Config of all brokers", scenario.spelled_configs())]),
         Owner::Topic(_) => ConfigsOf::Topic("blank".to_string()),
         Owner::Group(id) => ConfigsOf::Group(id.clone()),
         _ => return Ok(Vec::new()),

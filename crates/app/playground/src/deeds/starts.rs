@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::Command;
 use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec};
+use engine::spelling::Spelled;
 use moves::actions::State;
 use moves::variation::{Protocol, value_label};
 
@@ -14,7 +15,7 @@ type Configs = BTreeMap<String, String>;
 pub fn producer(state: State<'_>, spec: &ProducerSpec) -> Deed {
     match state.starts.producer(&spec.name, state.snapshot.moment) {
         Some(old) if old.client != spec.client => switch(&spec.name, &old.client, &spec.client),
-        Some(old) => restart(&spec.name, &old.configs, &spec.configs),
+        Some(old) => restart(&spec.name, &old.spelled_configs(), &spec.spelled_configs()),
         None => match first_instance(state, spec) {
             Some(first) => Deed::new("started", &spec.name, format!("as a second instance of {first}")),
             None => Deed::new("added producer", &spec.name, ""),
@@ -63,7 +64,7 @@ pub fn consumer(state: State<'_>, spec: &ConsumerSpec) -> Deed {
     } else if old.subscribe != spec.subscribe || old.assign != spec.assign {
         reading(name, spec.subscribe.iter().chain(&spec.assign))
     } else {
-        restart(name, &old.configs, &spec.configs)
+        restart(name, &old.spelled_configs(), &spec.spelled_configs())
     }
 }
 

@@ -1,7 +1,5 @@
 //! Finds the names in the JSON of scenarios and commands. Keys and values of records are never names.
 
-use engine::application::DISABLED_PREFIX;
-use engine::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
 use serde_json::Value;
 
 use super::Kind;
@@ -17,15 +15,13 @@ pub enum Mention {
 
 /// Returns the kind of name that a field or config contains.
 pub fn in_field(field: &str) -> Option<Mention> {
-    Some(match field.trim_start_matches(DISABLED_PREFIX) {
-        "topic" | "topics" | "subscribe" | OUTPUT_TOPIC => Mention::Name(Kind::Topic),
+    Some(match field {
+        "topic" | "topics" | "subscribe" | "output_topic" => Mention::Name(Kind::Topic),
         "assign" | "partitions" => Mention::Partition,
-        "producer" | "consumer" | "share_consumer" | "client" | "from" | "to" | "simulator.network.drop.response" => {
-            Mention::Name(Kind::Client)
-        }
+        "producer" | "consumer" | "share_consumer" | "client" | "from" | "to" => Mention::Name(Kind::Client),
         "group" | "group.id" => Mention::Name(Kind::Group),
         "transactional.id" | "transactional_id" | "group.instance.id" | "instances" => Mention::Id(Kind::Client),
-        TRANSACTIONAL_ID_PREFIX => Mention::Id(Kind::Group),
+        "transactional_id_prefix" => Mention::Id(Kind::Group),
         _ => return None,
     })
 }

@@ -60,6 +60,6 @@ fn mentions_at(line: &Line<'_>, index: usize) -> Vec<Mention> {
         }
         (_, "from" | "to" | "reads" | "input" | "output", _) => vec![TOPIC, CLIENT],
         (_, "client", _) if line.terms[0].value != "do" => Vec::new(),
-        (_, option, _) => Vec::from_iter(mentions::in_field(option)),
+        (_, option, _) => Vec::from_iter(mentions::in_field(engine::spelling::field_of(option))),
     }
 }

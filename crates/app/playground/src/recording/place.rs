@@ -3,6 +3,7 @@
 //! A file names times, not queue entries. So its steps end, and its commands are given, after everything else that
 //! happens in an instant.
 
+use engine::spelling::spelled_command;
 use engine::timeline::TimedCommand;
 use engine::{Moment, Scenario, Time, Timeline};
 use player::RunStats;
@@ -48,7 +49,8 @@ impl Place {
 
     fn checksum(self, scenario: &Scenario, run: &Timeline<RunStats>) -> u32 {
         let before = &run.commands()[..self.commands_before(run.commands())];
-        let commands: Vec<_> = before.iter().map(|timed| (timed.moment.time, &timed.command)).collect();
+        let commands: Vec<_> =
+            before.iter().map(|timed| (timed.moment.time, spelled_command(&timed.command))).collect();
         let history = (course::link::scenario_hash(scenario), commands);
         super::checksum(serde_json::to_vec(&history).unwrap_or_default())
     }

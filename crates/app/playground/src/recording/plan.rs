@@ -74,7 +74,7 @@ impl Plan {
                 if time == start && !(follows_line && end > start) {
                     action.commands.push(command);
                 } else {
-                    plan.script.push(Scripted { at: time.since(Time::ZERO), command, only: Vec::new() });
+                    plan.script.push(Scripted::new(time.since(Time::ZERO), None, command));
                 }
             }
             plan.actions.push(action);

@@ -12,11 +12,10 @@ use player::RunStats;
 /// A run's scenario. The commands that add or configure topics and clients are at the end of its script.
 pub fn current_setup(run: &Timeline<RunStats>) -> Scenario {
     let mut setup = run.scenario().clone();
-    setup.script.extend(configuring(run).map(|timed| Scripted {
-        at: Duration(timed.moment.time.0),
-        command: Command::clone(&timed.command),
-        only: Vec::new(),
-    }));
+    setup.script.extend(
+        configuring(run)
+            .map(|timed| Scripted::new(Duration(timed.moment.time.0), None, Command::clone(&timed.command))),
+    );
     setup
 }
 
@@ -55,6 +54,7 @@ fn configuring(run: &Timeline<RunStats>) -> impl DoubleEndedIterator<Item = &Tim
                 | Command::AlterGroupConfigs { .. }
                 | Command::Producer(_)
                 | Command::SetWorkload { .. }
+                | Command::ResumeWorkload { .. }
                 | Command::Consumer(_)
                 | Command::ShareConsumer(_)
                 | Command::Subscribe { .. }

@@ -172,7 +172,7 @@ fn a_scenario_file_holds_everything_that_was_built() {
 fn a_scenario_file_keeps_a_position_within_an_instant() {
     let page = scripted("overview\ntopic t\np send t a every=1s\n2s+0 p crash\n3s broker-2 crash");
     let script = scenario_for_file(&page.player).script;
-    let position_at = |micros: u64| script.iter().find(|entry| entry.at.0 == micros).unwrap().position();
+    let position_at = |micros: u64| script.iter().find(|entry| entry.at.0 == micros).unwrap().after_entries;
     assert_eq!([2_000_000, 3_000_000].map(position_at), [Some(0), None]);
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use course::{LinkScenario, Shared, link};
 use engine::group::GroupEvent;
-use engine::{EventKind, Scenario, Simulation, Time, pipeline};
+use engine::{EventKind, Scenario, Simulation, Time};
 use picture::{Size, check};
 use player::Player;
 use playground::configs::{Owner, Sheet, When};
@@ -72,7 +72,7 @@ fn the_examples_differ_in_one_config() {
     let (plain, mut transactional) = (scenario(AT_LEAST_ONCE), scenario(EXACTLY_ONCE));
     transactional.name.clone_from(&plain.name);
     for consumer in &mut transactional.consumers {
-        consumer.configs.remove(pipeline::TRANSACTIONAL_ID_PREFIX);
+        consumer.application.transactional_id_prefix = None;
     }
     assert_eq!(plain, transactional);
 }
@@ -152,7 +152,7 @@ fn a_member_added_in_the_picture_gets_a_producer_of_its_own() {
 fn the_config_editor_lists_the_configs_of_the_application() {
     let player = player(AT_LEAST_ONCE, View::Topic);
     let sheet = Sheet::new(player.timeline(0), &Owner::Consumer("A".to_owned()), When::FromStart).unwrap();
-    assert!(sheet.rows.iter().any(|row| row.name == pipeline::TRANSACTIONAL_ID_PREFIX && row.own.is_none()));
+    assert!(sheet.rows.iter().any(|row| row.name == engine::spelling::TRANSACTIONAL_ID_PREFIX && row.own.is_none()));
     assert!(sheet.rows.iter().all(|row| row.warning.is_none()));
     assert!(sheet.unlisted("app.producer.lingr.ms").warning.unwrap().contains("linger.ms"));
     assert!(!Owner::all(&player.snapshot(0, 0)).contains(&Owner::Producer("A-out".to_owned())));

@@ -102,10 +102,8 @@ impl System {
         let mut next = self.clone();
         next.last_button.clear();
         next.interventions += usize::from(!given.is_empty());
-        next.commands.extend(given.iter().map(|timed| Scripted {
-            at: Duration(at.0 + timed.moment.time.0 - first),
-            command: Command::clone(&timed.command),
-            only: Vec::new(),
+        next.commands.extend(given.iter().map(|timed| {
+            Scripted::new(Duration(at.0 + timed.moment.time.0 - first), None, Command::clone(&timed.command))
         }));
         next.now = Duration(next.commands.last().map_or(at, |last| last.at.max(at)).0 + wait.unwrap_or(WAIT).0);
         Ok(next)

@@ -2,7 +2,6 @@
 //! and the configs confirm it.
 
 use audit::Harm;
-use engine::application::{POLL_AHEAD, RESEND};
 use engine::client::libraries::{Acks, CommitStyle, Library};
 use engine::config_view::ConfigsOf;
 use engine::event::DeleteReason;
@@ -113,7 +112,7 @@ impl Case<'_> {
     }
 
     fn resent(&self) -> Option<Cause> {
-        let is_resent = self.has(Fact::SendFailed) && self.producer()?.configs.contains_key(RESEND);
+        let is_resent = self.has(Fact::SendFailed) && self.producer()?.application.resends();
         let sentence = "The producer gave up and your framework sent the record again. Idempotence does not detect such \
              duplicates.";
         is_resent.then(|| blame(&[RETRIES], sentence))
@@ -213,7 +212,7 @@ fn early_commit(spec: &ConsumerSpec) -> Cause {
     let during_work = "can auto-commit a record while you are still processing it";
     let sentence = if variation::commit_order(spec) == "before" {
         "Your consumer commits a record's offset before it processes the record.".to_owned()
-    } else if spec.configs.contains_key(POLL_AHEAD) {
+    } else if spec.application.poll_ahead.is_some() {
         "Your framework polls ahead of processing, so auto-commit includes records that are not processed yet."
             .to_owned()
     } else if library.commit == CommitStyle::BeforeRecord {

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use config_keys::names::GROUP_ID;
 use engine::Scenario;
 use engine::event::{Name, TopicPartition};
-use engine::pipeline::OUTPUT_TOPIC;
 
 use crate::aim::process;
 use crate::fault::Effect;
@@ -24,8 +23,7 @@ pub fn view(
     faults: &[Fault],
 ) -> (&'static str, Option<String>) {
     let topic = partition.map(|partition| partition.topic.to_string());
-    let is_output =
-        topic.is_some() && scenario.consumers.iter().any(|spec| spec.configs.get(OUTPUT_TOPIC) == topic.as_ref());
+    let is_output = topic.is_some() && scenario.consumers.iter().any(|spec| spec.application.output_topic == topic);
     // The pipeline view draws no brokers, so it is used only if all faults affect consumers.
     let hits_only_consumers = faults.iter().flat_map(|fault| &fault.victims).all(|it| it.starts_with("consumer:"));
     match kind {

@@ -1,8 +1,7 @@
 //! Applies the config changes of a fix to a scenario.
 
-use engine::application::{OFFSET_STORE, POLL_AHEAD};
-use engine::pipeline::PRODUCER_PREFIX;
 use engine::scenario::{Brokers, ConsumerSpec, Plan, ProducerSpec};
+use engine::spelling::{OFFSET_STORE, Spelled};
 use engine::{Command, InputError, Scenario};
 use moves::variation;
 
@@ -52,9 +51,9 @@ fn change_clients(scenario: &mut Scenario, change: &Change) {
 }
 
 fn set_of_brokers(scenario: &mut Scenario, config: &str, value: &str) {
-    scenario.cluster.configs.insert(config.to_owned(), value.to_owned());
+    scenario.edit_configs(|configs| drop(configs.insert(config.to_owned(), value.to_owned())));
     if let Brokers::List(brokers) = &mut scenario.cluster.brokers {
-        brokers.iter_mut().for_each(|broker| drop(broker.configs.remove(config)));
+        brokers.iter_mut().for_each(|broker| broker.edit_configs(|configs| drop(configs.remove(config))));
     }
 }
 
@@ -110,7 +109,7 @@ fn change_producer(spec: &mut ProducerSpec, Change { name, value, .. }: &Change)
     let fits =
         name.strip_prefix("producer.").is_some_and(|config| variation::has_producer_config(&spec.client, config));
     if fits && variation::apply(&mut alone, name, value).is_ok() {
-        spec.configs = alone.producers.remove(0).configs;
+        *spec = ProducerSpec { only: spec.only.clone(), ..alone.producers.remove(0) };
     }
 }
 
@@ -121,13 +120,11 @@ fn change_consumer(spec: &mut ConsumerSpec, change: &Change) {
         Some(mut producer) if change.name.starts_with("producer.") => {
             producer.configs.remove(TRANSACTIONAL_ID);
             change_producer(&mut producer, change);
-            spec.configs.retain(|name, _| !name.starts_with(PRODUCER_PREFIX));
-            spec.configs
-                .extend(producer.configs.into_iter().map(|(name, value)| (format!("{PRODUCER_PREFIX}{name}"), value)));
+            spec.application.producer_configs = producer.configs;
         }
         _ if !needs(spec, change) => {}
         _ if variation::apply(&mut alone, &change.name, &change.value).is_ok() => {
-            spec.configs = alone.consumers.remove(0).configs;
+            *spec = ConsumerSpec { only: spec.only.clone(), ..alone.consumers.remove(0) };
         }
         _ => {}
     }
@@ -137,7 +134,7 @@ fn change_consumer(spec: &mut ConsumerSpec, change: &Change) {
 fn needs(spec: &ConsumerSpec, Change { name, value, .. }: &Change) -> bool {
     match (name.trim_start_matches("consumer."), value.parse::<u64>()) {
         (AUTO_STORE, _) => has_offset_store(spec),
-        (OFFSET_STORE, _) => has_offset_store(spec) || (spec.configs.contains_key(POLL_AHEAD) && commits_early(spec)),
+        (OFFSET_STORE, _) => has_offset_store(spec) || (spec.application.poll_ahead.is_some() && commits_early(spec)),
         (COMMIT_STYLE, _) => commits_early(spec),
         (POLL_RECORDS, Ok(size)) => size < poll_size(spec),
         (POLL_INTERVAL, Ok(millis)) => variation::poll_timeout_ms(spec).is_some_and(|own| own < millis),

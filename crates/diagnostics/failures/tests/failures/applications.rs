@@ -1,6 +1,7 @@
 //! Tests libraries and frameworks that commit before processing, or that resend records automatically.
 
 use engine::Scenario;
+use engine::spelling::Spelled;
 use failures::Kind;
 
 use crate::search::{finish, setup, start};
@@ -17,6 +18,7 @@ fn consumer(client: &str, configs: &[(&str, &str)]) -> Scenario {
     let mut scenario = setup("auto-commit");
     scenario.consumers[0].client = Some(client.to_owned());
     scenario.consumers[0].configs.extend(configs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
+    scenario.consumers[0].read_spellings();
     scenario
 }
 
@@ -40,6 +42,7 @@ fn auto_commit_skips_a_record_if_a_framework_polls_ahead() {
 #[test]
 fn a_resend_duplicates_a_record_despite_idempotence() {
     let mut scenario = setup("safe");
-    scenario.producers[0].configs.extend([("app.resend".into(), "true".into()), ("retries".into(), "3".into())]);
+    scenario.producers[0].application.resend = Some(true);
+    scenario.producers[0].configs.insert("retries".into(), "3".into());
     assert_eq!(remedy(&scenario, Kind::Duplicated).unwrap(), ["producer.retries=2147483647"]);
 }

@@ -3,6 +3,7 @@
 
 use engine::client::libraries::{CommitStyle, Feature, LIBRARIES, NewPartitions};
 use engine::scenario::Brokers;
+use engine::spelling::Spelled;
 use engine::{Duration, Scenario};
 use failures::{Kind, Options, Report, Search};
 
@@ -19,12 +20,14 @@ pub fn consumer(client: &str, millis_per_record: u64, own: &str) -> Scenario {
     let spec = &mut scenario.consumers[0];
     (spec.client, spec.processing) = (Some(client.to_owned()), Some(Duration::from_millis(millis_per_record)));
     spec.configs = configs("group.id=g auto.offset.reset=earliest").chain(configs(own)).collect();
+    spec.read_spellings();
     scenario
 }
 
 fn producer(client: &str, own: &str) -> Scenario {
     let mut scenario = setup("safe");
     (scenario.producers[0].client, scenario.producers[0].configs) = (client.to_owned(), configs(own).collect());
+    scenario.producers[0].read_spellings();
     scenario
 }
 
@@ -152,7 +155,7 @@ fn one_replica_stops_writes_and_loses_records_with_its_disk() {
         for (brokers, storage) in [(1, "ephemeral"), (3, "ephemeral"), (1, "persistent")] {
             let mut scenario = producer(client, own);
             scenario.cluster.brokers = Brokers::Count(brokers);
-            scenario.cluster.configs.extend(configs(&format!("simulator.storage={storage}")));
+            scenario.cluster.storage = engine::scenario::Storage::from_text(storage);
             scenario.topics[0].replication_factor = Some(1);
             scenario.topics[0].configs.clear();
             let report = finish(start(&scenario, 6));
@@ -166,7 +169,7 @@ fn one_replica_stops_writes_and_loses_records_with_its_disk() {
 #[test]
 fn a_lost_disk_loses_records_only_if_it_can_be_the_last_in_sync() {
     let mut scenario = setup("safe");
-    scenario.cluster.configs.extend(configs("simulator.storage=ephemeral"));
+    scenario.cluster.storage = Some(engine::scenario::Storage::Ephemeral);
     crate::search::expect(&scenario, 1_000, "unavailable 2");
     scenario.topics[0].configs.clear();
     assert_eq!(faults(&finish(start(&scenario, 2)), Kind::Lost).unwrap(), "Leader cut off, Disk lost");

@@ -113,7 +113,7 @@ fn faults_of_brokers_and_of_the_network_are_drawn() {
     let mut two_racks = setup("safe", &[]);
     let broker = |id: u32| {
         let rack = Some(format!("zone-{}", id % 2));
-        BrokerSpec { id, rack, produce_time: None, bandwidth: None, configs: [].into() }
+        BrokerSpec { id, rack, ..BrokerSpec::default() }
     };
     two_racks.cluster.brokers = Brokers::List((1..=3).map(broker).collect());
     let setups = [

@@ -12,7 +12,7 @@ fn fault(step: &Value) -> Option<Command> {
     match step["do"].as_str()? {
         "cut_from_controller" => Some(Command::CutLink { from, to }),
         "reconnect_to_controller" => Some(Command::HealLink { from, to }),
-        "drop_response" => step["p"].as_str().map(engine::drop_response),
+        "drop_response" => step["p"].as_str().map(|name| engine::Command::DropResponse { producer: name.to_owned() }),
         _ => None,
     }
 }

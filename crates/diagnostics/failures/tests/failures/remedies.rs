@@ -39,7 +39,7 @@ fn a_change_that_is_not_enough_is_not_offered() {
 #[test]
 fn a_remedy_says_what_a_bug_in_kafka_can_still_do() {
     let mut scenario = setup("skipped-marker");
-    scenario.consumers[0].configs.remove("app.transactional.id.prefix");
+    scenario.consumers[0].application.transactional_id_prefix = None;
     let mut search = start(&scenario, 70);
     search.search_remedies_for(&[Kind::Duplicated]);
     let cost = finish(search).finding(Kind::Duplicated).unwrap().remedy.clone().unwrap().cost;

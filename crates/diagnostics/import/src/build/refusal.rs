@@ -8,6 +8,7 @@ use engine::client::configs::{self, ConfigRefusal, Dialect};
 use engine::client::libraries::Library;
 use engine::client::{check_consumer, check_producer};
 use engine::scenario::{ConsumerSpec, ProducerSpec};
+use engine::spelling::Spelled;
 
 use crate::origins::{Origins, Owner};
 
@@ -75,8 +76,8 @@ impl<'a> Client<'a> {
     /// Returns the error that the client's constructor would report with `configs`.
     fn error(self, configs: Configs) -> Option<ConfigRefusal> {
         match self {
-            Client::Producer(spec) => check_producer(&ProducerSpec { configs, ..spec.clone() }).err(),
-            Client::Consumer(spec) => check_consumer(&ConsumerSpec { configs, ..spec.clone() }).err(),
+            Client::Producer(spec) => check_producer(&with_configs(spec, configs)).err(),
+            Client::Consumer(spec) => check_consumer(&with_configs(spec, configs)).err(),
         }
     }
 
@@ -108,4 +109,10 @@ impl<'a> Client<'a> {
             self.error(configs).is_none()
         })
     }
+}
+
+fn with_configs<T: Spelled>(spec: &T, configs: Configs) -> T {
+    let mut changed = spec.clone();
+    changed.edit_configs(|own| *own = configs);
+    changed
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use engine::scenario::Brokers;
+use engine::spelling::{read_scenario, spelled_path};
 use engine::{InputError, Scenario, Simulation};
 use slices::pause;
 
@@ -13,8 +14,13 @@ use crate::origins::{INVALID, Origin, Owner};
 /// The maximum number of parts to remove before the engine's error is returned.
 const REPAIRS_MAX: usize = 100;
 
+/// Validates a scenario that still has everything in its configs, under the names that the report uses.
 fn check(scenario: &Scenario) -> Result<(), InputError> {
-    Simulation::new(scenario).map(drop)
+    let mut typed = scenario.clone();
+    read_scenario(&mut typed);
+    let Err(error) = Simulation::new(&typed) else { return Ok(()) };
+    let path = spelled_path(&error.path);
+    Err(error.at(path))
 }
 
 /// Removes each part that the engine rejects, and adds a note with the engine's reason.

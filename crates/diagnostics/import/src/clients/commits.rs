@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 pub(crate) use config_keys::names::AUTO_COMMIT;
-use engine::application::{COMMIT, OFFSET_STORE};
+use engine::spelling::{COMMIT, OFFSET_STORE};
 
 use crate::Report;
 use crate::names::Config;

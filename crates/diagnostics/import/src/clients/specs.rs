@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use engine::application::COMMIT;
 use engine::client::libraries::Library;
 use engine::limits::{CONSUMERS_MAX, PRODUCERS_MAX};
 use engine::scenario::{ConsumerSpec, ProducerSpec, Workload};
+use engine::spelling::COMMIT;
 
 use super::{Application, ROLE_IN_PREFIX};
 use crate::Report;
@@ -80,9 +80,7 @@ impl Client<'_> {
             client: self.library.0.to_string(),
             configs,
             workload: self.application.topics.first().map(workload),
-            metadata_age: None,
-            random_start: None,
-            only: Vec::new(),
+            ..Default::default()
         });
         Some(Owner::Producer(name))
     }
@@ -156,7 +154,7 @@ impl Client<'_> {
         origins.record(owner, TOPIC, if is_named { Origin::read(topic_line) } else { Origin::Assumed });
         for Config { name, origin, .. } in self.configs.values() {
             // A framework default counts as unknown if a config source that we could not read may override it.
-            let is_default = matches!(origin, Origin::Default(_)) && !name.starts_with("app.");
+            let is_default = matches!(origin, Origin::Default(_)) && !engine::spelling::is_spelling(name);
             origins.record(owner, name, unseen.as_ref().filter(|_| is_default).unwrap_or(origin).clone());
         }
     }

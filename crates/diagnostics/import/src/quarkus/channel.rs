@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use config_keys::Key;
-use engine::application::{COMMIT, POLL_AHEAD, POLL_AHEAD_MAX, RESEND};
 use engine::client::libraries::UNLIMITED;
+use engine::limits::POLL_AHEAD_MAX;
+use engine::spelling::{COMMIT, POLL_AHEAD, RESEND};
 
 use crate::Report;
 use crate::clients::{self, AUTO_COMMIT, Application, Commits};
@@ -178,10 +179,10 @@ impl Channel {
         };
         let records = self.number(Key::PollRecords.name()).unwrap_or(Key::PollRecords.default_number() as u32);
         let size = records.saturating_mul(factor.unwrap_or(2)) as usize;
-        if size > POLL_AHEAD_MAX {
+        if size > POLL_AHEAD_MAX as usize {
             report.note(format!("A simulated consumer queues at most {POLL_AHEAD_MAX} polled records for processing."));
         }
-        size.clamp(1, POLL_AHEAD_MAX)
+        size.clamp(1, POLL_AHEAD_MAX as usize)
     }
 
     /// Returns how the channel commits offsets.

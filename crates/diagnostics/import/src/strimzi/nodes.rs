@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use engine::disk::{EPHEMERAL, STORAGE};
 use engine::limits::BROKERS_MAX;
+use engine::scenario::Storage;
+use engine::spelling::STORAGE;
 
 use super::Resource;
 use crate::draft::{Draft, broker_id};
@@ -132,7 +133,7 @@ fn set_storage(broker: u32, storage: &Node, draft: &mut Draft) {
     if !has_volume(storage, "ephemeral") {
         return;
     }
-    draft.broker(broker).configs.insert(STORAGE.to_owned(), EPHEMERAL.to_owned());
+    draft.broker(broker).configs.insert(STORAGE.to_owned(), Storage::Ephemeral.text().to_owned());
     draft.report.note("Ephemeral storage is lost with its pod, so brokers that use it restart with no data.");
     if has_volume(storage, "persistent-claim") {
         draft.report.note(

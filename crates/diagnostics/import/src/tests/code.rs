@@ -82,8 +82,8 @@ fn a_listener_or_a_template_is_a_client_on_top_of_the_properties() {
     let scenario = found(&[(PROPERTIES, ADDRESS), LISTENER]).scenario.unwrap();
     assert_eq!((scenario.producers.len(), scenario.consumers.len()), (0, 1));
     assert_eq!(
-        (&*scenario.consumers[0].subscribe[0], &*scenario.consumers[0].configs["app.commit"]),
-        ("carts", "after")
+        (&*scenario.consumers[0].subscribe[0], scenario.consumers[0].application.commit),
+        ("carts", Some(engine::scenario::CommitOrder::After))
     );
     let scenario = found(&[(PROPERTIES, "spring.kafka.producer.acks=1"), TEMPLATE]).scenario.unwrap();
     assert_eq!((scenario.producers.len(), &*scenario.producers[0].configs["acks"]), (1, "1"));

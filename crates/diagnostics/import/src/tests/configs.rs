@@ -1,6 +1,7 @@
 //! Brokers and clients from properties, JSON and logs, all with Kafka's own names.
 
 use super::{Built, build, file, pairs};
+use engine::spelling::Spelled;
 
 /// `library: configs` of each producer that runs, then of each consumer.
 #[track_caller]
@@ -9,7 +10,8 @@ pub(super) fn check(text: &str, expected: &[&str]) -> Built {
     let snapshot = built.at(10_000);
     let producers = snapshot.producers.iter().map(|it| format!("{}: {}", it.client, pairs(&it.configs)));
     let consumers = built.scenario.consumers.iter();
-    let consumers = consumers.map(|it| format!("{}: {}", it.client.as_deref().unwrap_or("java"), pairs(&it.configs)));
+    let consumers =
+        consumers.map(|it| format!("{}: {}", it.client.as_deref().unwrap_or("java"), pairs(&it.spelled_configs())));
     assert_eq!(producers.chain(consumers).collect::<Vec<_>>(), expected);
     let members = snapshot.groups.iter().flat_map(|group| &group.members);
     assert_eq!(members.count(), built.scenario.consumers.len());

@@ -1,6 +1,7 @@
 //! The channels of Quarkus applications.
 
 use super::{build, file, pairs};
+use engine::spelling::Spelled;
 
 #[test]
 fn channels_become_clients_with_smallryes_defaults() {
@@ -11,7 +12,7 @@ fn channels_become_clients_with_smallryes_defaults() {
     assert_eq!(pairs(&producer.configs), "acks=1 app.resend=true linger.ms=20 reconnect.backoff.max.ms=10000");
     assert_eq!(producer.workload.as_ref().unwrap().topic, "prod.routes");
     assert_eq!(
-        pairs(&consumer.configs),
+        pairs(&consumer.spelled_configs()),
         "app.commit=after app.poll.ahead=1000 enable.auto.commit=false group.id=sorter"
     );
     assert_eq!(consumer.subscribe, ["parcel_scans"]);
@@ -45,10 +46,13 @@ fn a_consumer_follows_its_attributes() {
     let consumer = |attributes: &str| {
         build(&format!("mp.messaging.incoming:\n  a: {{{attributes}}}")).scenario.consumers.remove(0)
     };
-    assert_eq!(consumer("commit-strategy: latest").configs["app.commit"], "after");
+    assert_eq!(consumer("commit-strategy: latest").application.commit, Some(engine::scenario::CommitOrder::After));
     let ahead = consumer("enable.auto.commit: true, max.poll.records: 10, max-queue-size-factor: 3");
-    assert_eq!(pairs(&ahead.configs), "app.poll.ahead=30 enable.auto.commit=true group.id=group max.poll.records=10");
-    assert_eq!(consumer("pause-if-no-requests: false").configs["app.poll.ahead"], "10000");
+    assert_eq!(
+        pairs(&ahead.spelled_configs()),
+        "app.poll.ahead=30 enable.auto.commit=true group.id=group max.poll.records=10"
+    );
+    assert_eq!(consumer("pause-if-no-requests: false").application.poll_ahead, Some(10_000));
     assert_eq!(consumer("commit-strategy: ignore").configs["enable.auto.commit"], "false");
     assert_eq!(consumer("topic: '${UNSET}'").subscribe, ["events"]);
     assert_eq!(consumer("topics: [b, c]").subscribe, ["b", "c"]);
@@ -58,5 +62,5 @@ fn a_consumer_follows_its_attributes() {
 #[test]
 fn a_limit_on_retries_warns_of_resends() {
     build("mp.messaging.outgoing.a.retries=3").assert_note("even with idempotence");
-    assert!(!build("mp.messaging.outgoing.a.retries=0").scenario.producers[0].configs.contains_key("app.resend"));
+    assert!(!build("mp.messaging.outgoing.a.retries=0").scenario.producers[0].application.resends());
 }

@@ -52,7 +52,7 @@ fn one_cluster_is_built_within_the_limit() {
 #[test]
 fn any_ephemeral_volume_makes_a_broker_ephemeral() {
     let kafka = |storage: &str| resource("Kafka", "a", "a", &format!("{{kafka: {{replicas: 1, storage: {storage}}}}}"));
-    let is_ephemeral = |text: &str| engine::disk::is_ephemeral(&build(text).scenario.cluster, 0);
+    let is_ephemeral = |text: &str| build(text).scenario.cluster.is_ephemeral(0);
     let (ephemeral, persistent) = (kafka("{type: ephemeral}"), kafka("{type: persistent-claim}"));
     let mixed = kafka("{type: jbod, volumes: [{type: persistent-claim}, {type: ephemeral}]}");
     assert!(is_ephemeral(&ephemeral) && is_ephemeral(&mixed) && !is_ephemeral(&persistent));

@@ -100,6 +100,7 @@ impl Effects {
         for (owner, _) in &self.revealed {
             let unseen = setup.unseen(owner).cloned();
             let configs = edit::configs(&setup.scenario, owner);
+            let configs = configs.as_ref();
             // Topics inherit unknown values from the brokers. A config that the code sets to an unknown value stays
             // unknown.
             let is_settled = |entry: &Entry| match owner {

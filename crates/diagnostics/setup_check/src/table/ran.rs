@@ -1,11 +1,10 @@
 //! Looks up the effective values that the failure search uses for a setup.
 
 use config_keys::rows::normalized;
-use engine::application::stores_offsets;
 use engine::client::libraries::Library;
 use engine::config_view::ConfigsOf;
-use engine::pipeline::TRANSACTIONAL_ID_PREFIX;
 use engine::scenario::{Brokers, ConsumerSpec, ProducerSpec, TopicSpec};
+use engine::spelling::Spelled;
 use engine::{InputError, Scenario, Simulation};
 use import::hosts::HOSTS;
 use import::origins::Owner;
@@ -90,23 +89,23 @@ fn of_consumer(spec: &ConsumerSpec, name: &str) -> Option<String> {
         COMMIT_INTERVAL if config_keys::commit_order(spec) != "auto" => None,
         // A librdkafka poll always returns one record.
         POLL_RECORDS if library.is_librdkafka() => None,
-        AUTO_STORE => library.is_librdkafka().then(|| (!stores_offsets(&spec.configs)).to_string()),
+        AUTO_STORE => library.is_librdkafka().then(|| (!spec.application.stores_offsets()).to_string()),
         _ => config_keys::of_consumer(spec, name),
     }
 }
 
 fn commit_style(spec: &ConsumerSpec) -> &str {
     match config_keys::commit_order(spec) {
-        _ if spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX) => "transaction",
-        "auto" if stores_offsets(&spec.configs) => "store",
+        _ if spec.application.is_transactional() => "transaction",
+        "auto" if spec.application.stores_offsets() => "store",
         order => order,
     }
 }
 
 fn of_cluster(scenario: &Scenario, name: &str) -> Option<String> {
     let brokers = if let Brokers::List(brokers) = &scenario.cluster.brokers { &brokers[..] } else { &[] };
-    let all = brokers.iter().map(|broker| &broker.configs).chain([&scenario.cluster.configs]);
-    let mut values = all.filter_map(|configs| configs.get(name));
+    let mut values =
+        brokers.iter().filter_map(|broker| broker.spelled_config(name)).chain(scenario.spelled_config(name));
     match name {
         HOST => Some(HOSTS[0].id.to_owned()),
         BROKERS => {
@@ -116,6 +115,6 @@ fn of_cluster(scenario: &Scenario, name: &str) -> Option<String> {
         }
         AWAY => Some(units::period(failures::Options::default().away.0)),
         STORAGE => Some(if values.any(|it| it == "ephemeral") { "ephemeral" } else { "persistent" }.to_owned()),
-        _ => values.next().cloned(),
+        _ => values.next(),
     }
 }

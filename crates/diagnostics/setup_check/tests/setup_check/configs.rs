@@ -1,5 +1,6 @@
 //! Tests the table of configs, and which invalid configs prevent a client from starting.
 
+use engine::spelling::Spelled;
 use config_keys::{Configured, Key, rows};
 use engine::scenario::ConsumerSpec;
 use failures::Kind::Skipped;
@@ -68,7 +69,8 @@ fn an_effective_value_follows_the_library_and_its_spellings() {
         ("java", Some(("app.commit", "after")), Key::AutoCommit, "false"),
     ] {
         let configs = configs.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-        let spec = ConsumerSpec { client: Some(client.to_owned()), configs, ..ConsumerSpec::default() };
+        let mut spec = ConsumerSpec { client: Some(client.to_owned()), configs, ..ConsumerSpec::default() };
+        spec.read_spellings();
         assert_eq!(spec.effective(key).as_deref(), Some(expected), "{client}: {key:?}");
     }
 }

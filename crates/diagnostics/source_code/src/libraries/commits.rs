@@ -7,7 +7,7 @@ use super::settings::{AUTO_COMMIT, AUTO_STORE, GROUP, POLL_RECORDS, RESET};
 use crate::reading::{Client, Role};
 use crate::table::{Call, Usage};
 
-const STORE: &str = "app.offset.store";
+const STORE: &str = config_keys::names::OFFSET_STORE;
 
 /// The reason that is shown when the commit strategy is unknown because the poll loop was not found.
 pub(super) const ELSEWHERE: &str = "a poll loop outside this file";

@@ -1,6 +1,7 @@
 //! Generates the suggested fixes that change a call in the poll loop instead of a config.
 
 use config_keys::names::{AUTO_COMMIT, POLL_RECORDS};
+use config_keys::names::{COMMIT, OFFSET_STORE};
 
 use super::keys::statement;
 use crate::language::Language;
@@ -51,10 +52,10 @@ pub(super) fn spell(syntax: &Syntax, name: &str, value: &str) -> Option<(Option<
         statements.map(|code| format!("{code} {comment} {value} {unit} is processed")).collect()
     };
     let code = match (name, syntax.constructor.as_str()) {
-        ("app.commit", "@KafkaListener" | "DefaultKafkaConsumerFactory" | "buildConsumerProperties") => {
+        (COMMIT, "@KafkaListener" | "DefaultKafkaConsumerFactory" | "buildConsumerProperties") => {
             vec![format!("// Acknowledge, or return from the listener, {value} the record is processed.")]
         }
-        ("app.commit", "sarama.NewConsumer" | "NewConsumerFromClient") => {
+        (COMMIT, "sarama.NewConsumer" | "NewConsumerFromClient") => {
             vec![format!("// Use sarama.NewConsumerGroup, and call MarkMessage {value} the record is processed.")]
         }
         ("auto.offset.reset", "sarama.NewConsumer" | "NewConsumerFromClient") => {
@@ -64,8 +65,8 @@ pub(super) fn spell(syntax: &Syntax, name: &str, value: &str) -> Option<(Option<
                 vec![format!("{client}.ConsumePartition(topic, partition, sarama.{offset})")],
             ));
         }
-        ("app.commit", _) => timed(commit(library)),
-        ("app.offset.store", _) if value == "after" => timed(store(library)),
+        (COMMIT, _) => timed(commit(library)),
+        (OFFSET_STORE, _) if value == "after" => timed(store(library)),
         (AUTO_COMMIT, _) if library == "kafka-go" => {
             let method = if value == "false" { "FetchMessage" } else { "ReadMessage" };
             vec![format!("msg, err := {client}.{method}(ctx)")]

@@ -54,7 +54,8 @@ fn has_latency(Scenario { cluster, network, .. }: &Scenario) -> bool {
     has_slow_broker
         || network.delay > Duration::ZERO
         || cluster.batch_time.is_some()
-        || cluster.configs.keys().any(|name| name.starts_with("simulator.network."))
+        || network.jitter.is_some()
+        || network.loss_per_million.is_some()
 }
 
 /// Whether a command is a basic Java producer or Admin call, which the engine corrections did not affect.
@@ -65,6 +66,7 @@ fn is_routine(command: &Command) -> bool {
         | Command::CreatePartitions { .. }
         | Command::Send { .. }
         | Command::SetWorkload { .. }
+        | Command::ResumeWorkload { .. }
         | Command::Flush { .. }
         | Command::InitTransactions { .. }
         | Command::BeginTransaction { .. }

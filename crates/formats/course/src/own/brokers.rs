@@ -1,6 +1,8 @@
 //! How many brokers a lesson needs: the default for one that names none, and what is missing in one with too few.
 
 use engine::scenario::Brokers;
+use engine::scenario::ConsumerSpec;
+use engine::spelling::Spelled;
 use engine::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE, TRANSACTION_STATE};
 use engine::{Command, InputError, Scenario, brokers_needed, replication_config};
 
@@ -65,7 +67,9 @@ fn needs_of(scenario: &Scenario, steps: &[Step]) -> Needs {
 fn add_settings(needs: &mut Needs, settings: &Settings) {
     needs.replicas(settings.replication_factor);
     needs.producer(&settings.producer_configs);
-    needs.consumer(&settings.consumer_configs);
+    let mut consumer = ConsumerSpec { configs: settings.consumer_configs.clone(), ..ConsumerSpec::default() };
+    consumer.read_spellings();
+    needs.consumer(&consumer);
 }
 
 fn add_step(needs: &mut Needs, step: &Step) {

@@ -5,11 +5,10 @@ use std::collections::BTreeMap;
 use config_keys::names::AUTO_COMMIT;
 pub use config_keys::names::TRANSACTIONAL_ID;
 use course::Diagnostic;
-use engine::application::{DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID};
 use engine::client::libraries::{Feature, Library, caveat};
 use engine::event::TopicPartition;
-use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX};
 use engine::scenario::{Acknowledging, ConsumerSpec, ProducerSpec, ShareConsumerSpec};
+use engine::spelling::{DISABLED_PREFIX, Spelled};
 use engine::{Command, Duration, Scenario};
 use moves::actions::Verb;
 use moves::variation;
@@ -57,27 +56,19 @@ pub fn producer(
     options: &Options,
     report: &mut Reporter,
 ) -> Result<ProducerSpec, Diagnostic> {
-    let (configs, workload, metadata_age, random_start, only) = Default::default();
-    let mut spec = ProducerSpec {
-        name: name.to_owned(),
-        client: "java".to_owned(),
-        configs,
-        workload,
-        metadata_age,
-        random_start,
-        only,
-    };
+    let mut spec = ProducerSpec { name: name.to_owned(), ..ProducerSpec::default() };
     let makes_calls = story.infers && story.acts_of(Role::Producer, name).any(Act::needs_transactions);
     let transactions = options.of_client().transactions;
     let id = options.config_text(TRANSACTIONAL_ID);
     if transactions.is_some() || id.is_some() || makes_calls {
         let is_on = transactions.is_none_or(|transactions| transactions.value);
-        let config = if is_on { TRANSACTIONAL_ID } else { DISABLED_TRANSACTIONAL_ID };
-        default(&mut spec.configs, config, id.unwrap_or(name));
+        let configs = if is_on { &mut spec.configs } else { &mut spec.disabled_configs };
+        default(configs, TRANSACTIONAL_ID, id.unwrap_or(name));
     }
     let mut alone = Scenario { producers: vec![spec], ..Scenario::empty(1) };
     for config in options.configs().filter(|config| config.name != TRANSACTIONAL_ID) {
-        default(&mut alone.producers[0].configs, &config.name, options.config_text(&config.name).unwrap_or_default());
+        let value = options.config_text(&config.name).unwrap_or_default();
+        alone.producers[0].edit_configs(|configs| default(configs, &config.name, value));
     }
     for config in options.configs().filter(|config| config.is_varied && config.name != TRANSACTIONAL_ID) {
         let switched = variation::switch(
@@ -100,7 +91,7 @@ pub fn producer(
             default(&mut spec.configs, "max.in.flight.requests.per.connection", "5");
         }
     }
-    options.restore_defaults(&mut spec.configs);
+    spec.edit_configs(|configs| options.restore_defaults(configs));
     Ok(spec)
 }
 
@@ -112,9 +103,10 @@ fn check_library(
     report: &mut Reporter,
 ) -> Result<(), Diagnostic> {
     let (library, client) = (options.of_client().library, spec.client.as_str());
+    let given = spec.spelled_configs();
     let is_lacking = |name: &str| {
         !variation::has_producer_config(client, name)
-            && [name.to_owned(), format!("{DISABLED_PREFIX}{name}")].iter().any(|it| spec.configs.contains_key(it))
+            && [name.to_owned(), format!("{DISABLED_PREFIX}{name}")].iter().any(|it| given.contains_key(it))
     };
     if let Some(setting) = library.filter(|_| is_lacking(TRANSACTIONAL_ID)) {
         let checked = Library::of(client).require(Feature::Transactions);
@@ -171,11 +163,15 @@ pub fn processing(options: &Options) -> Option<Duration> {
 pub fn set_configs(spec: &mut ConsumerSpec, options: &Options) {
     let own = options.of_consumer();
     for (name, value) in configs::map(options).into_iter().filter(|(name, _)| !configs::is_of_group(name)) {
-        let prefix = if own.output.is_some() && configs::is_of_output(&name) { PRODUCER_PREFIX } else { "" };
-        spec.configs.insert(format!("{prefix}{name}"), value);
+        if own.output.is_some() && configs::is_of_output(&name) {
+            spec.application.producer_configs.insert(name, value);
+        } else {
+            spec.edit_configs(|configs| drop(configs.insert(name, value)));
+        }
     }
-    for (config, option) in [("group.id", own.group), (OUTPUT_TOPIC, own.output)] {
-        spec.configs.extend(option.map(|value| (config.to_owned(), value.to_owned())));
+    spec.configs.extend(own.group.map(|group| ("group.id".to_owned(), group.to_owned())));
+    if let Some(topic) = own.output {
+        spec.application.output_topic = Some(topic.to_owned());
     }
 }
 
@@ -215,7 +211,7 @@ pub fn consumer(
             "Use isolation=read_committed, or add to=TOPIC to make this consumer a pipeline.",
         ));
     }
-    options.restore_defaults(&mut spec.configs);
+    spec.edit_configs(|configs| options.restore_defaults(configs));
     if is_established {
         spec.established = true;
     } else {
@@ -265,7 +261,9 @@ pub fn vary(spec: ConsumerSpec, options: &Options, report: &mut Reporter) -> Res
 }
 
 fn share_consumer(spec: ConsumerSpec, options: &Options) -> ShareConsumerSpec {
-    let ConsumerSpec { name, subscribe, mut configs, processing, .. } = spec;
+    // A share consumer has no application, and the engine says so if the line describes one.
+    let mut configs = spec.spelled_configs();
+    let ConsumerSpec { name, subscribe, processing, .. } = spec;
     let ConsumerOptions { release_every, reject_every, .. } = options.of_consumer();
     if release_every.or(reject_every).is_some() {
         default(&mut configs, "share.acknowledgement.mode", "explicit");

@@ -68,6 +68,7 @@ pub fn scenario(story: &Story) -> Scenario {
     {
         cluster.brokers = Brokers::List(brokers(story));
     }
+    engine::spelling::read_scenario(&mut scenario);
     scenario
 }
 
@@ -79,7 +80,7 @@ fn broker(story: &Story, index: usize, id: u32) -> BrokerSpec {
     let options = find(&story.brokers, &format!("broker-{id}")).map(|it| it.options.clone()).unwrap_or_default();
     let rack = options.of_broker().rack.map(str::to_owned).or(story.racks().into_iter().cycle().nth(index));
     let bandwidth = options.of_broker().bandwidth.map(|rate| Bytes(rate.per_second()));
-    BrokerSpec { id, rack, produce_time: None, bandwidth, configs: configs::map(&options) }
+    BrokerSpec { id, rack, bandwidth, configs: configs::map(&options), ..BrokerSpec::default() }
 }
 
 fn topic(story: &Story, topic: &Thing, index: u32) -> TopicSpec {

@@ -77,7 +77,7 @@ fn names(role: Role) -> Vec<&'static str> {
         Role::Topic => configs::topic_definitions().iter().collect(),
         _ => configs::broker_definitions()
             .iter()
-            .chain(engine::disk::DEFINITIONS)
+            .chain(engine::spelling::BROKER_SPELLINGS)
             .chain(configs::dynamic_only_definitions())
             .collect(),
     };
@@ -109,7 +109,7 @@ fn check(role: Role, config: &Setting, client: Option<&str>, is_kafka_3: bool) -
         Role::Cluster | Role::Broker
             if configs::broker_definitions()
                 .iter()
-                .chain(engine::disk::DEFINITIONS)
+                .chain(engine::spelling::BROKER_SPELLINGS)
                 .any(|known| known.name == name) =>
         {
             configs::validate_broker(name, value)

@@ -311,6 +311,8 @@ impl Rehearsal<'_> {
                     length = sending::length(workload)
                         .or_else(|| self.stage.time_left(name, &self.cursor.simulation))
                         .unwrap_or(0);
+                } else if matches!(command, Command::ResumeWorkload { .. }) {
+                    length = self.stage.time_left(name, &self.cursor.simulation).unwrap_or(0);
                 }
                 self.give(command, position, act.place).await?;
             }

@@ -2,6 +2,7 @@
 
 use course::Diagnostic;
 use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec};
+use engine::spelling::Spelled;
 use engine::{Duration, Scenario};
 use moves::variation;
 
@@ -24,8 +25,10 @@ pub fn producer(mut spec: ProducerSpec, options: &Options) -> Result<ProducerSpe
     if let Some((workload, encoding)) = spec.workload.as_mut().zip(options.of_producer().encoding) {
         workload.key_encoding = Some(encoding.value.to_owned());
     }
-    spec.configs.extend(configs::map(options));
-    options.restore_defaults(&mut spec.configs);
+    spec.edit_configs(|own| {
+        own.extend(configs::map(options));
+        options.restore_defaults(own);
+    });
     Ok(spec)
 }
 
@@ -50,7 +53,7 @@ pub fn consumer(
     }
     spec.processing = own.processing.map(Duration).or(spec.processing);
     spec.listener.reload = own.reload.map(Duration).or(spec.listener.reload);
-    options.restore_defaults(&mut spec.configs);
+    spec.edit_configs(|configs| options.restore_defaults(configs));
     if options.mentions(variation::OFFSET_RESET) {
         variation::pin_default_reset(&mut spec);
     }

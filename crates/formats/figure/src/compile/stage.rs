@@ -224,7 +224,7 @@ impl<'a> ActionCompiler<'a> {
             }
             Verb::ResumeSending => {
                 own.is_streaming = own.stream.as_ref().is_some_and(|it| sending::length(it).is_none());
-                engine::resume_sending(name)
+                Command::ResumeWorkload { producer }
             }
             Verb::Restart => {
                 (own.is_initialized, own.is_in_transaction, own.is_gone) = (is_transactional, false, false);
@@ -235,7 +235,6 @@ impl<'a> ActionCompiler<'a> {
                 return Ok(actions::restart_producer(spec));
             }
             Verb::Begin => return Ok(own.begin(name)),
-            Verb::DropResponse => engine::drop_response(name),
             Verb::Init if std::mem::replace(&mut own.is_initialized, true) => return Ok(Vec::new()),
             verb => return Ok(from_table(verb, name)),
         }])
@@ -451,7 +450,12 @@ fn ids(numbers: &[u64]) -> Vec<u32> {
 fn alter(topic: Option<String>, broker: Option<u32>, options: &Options) -> Option<Command> {
     let set = configs::map(options);
     let delete = Vec::from_iter(options.unset().filter(|name| *name != DRAIN.0).map(str::to_owned));
-    (!set.is_empty() || !delete.is_empty()).then_some(Command::AlterConfigs { topic, broker, set, delete })
+    if set.is_empty() && delete.is_empty() {
+        return None;
+    }
+    let mut command = Command::AlterConfigs { topic, broker, set, delete };
+    engine::spelling::read_command(&mut command);
+    Some(command)
 }
 
 fn is_frozen(snapshot: &Snapshot, name: &str) -> bool {

@@ -13,13 +13,8 @@ use crate::story::Story;
 struct Change<'a> {
     at: u64,
     producer: &'a str,
-    workload: Option<&'a Workload>,
-}
-
-impl Change<'_> {
-    fn new_workload(&self) -> Option<&Workload> {
-        self.workload.filter(|workload| !engine::resumes_sending(workload))
-    }
+    new_workload: Option<&'a Workload>,
+    resumes: bool,
 }
 
 /// Fails if the producers would send more records before `until` than the limit allows.
@@ -27,7 +22,7 @@ pub fn check(scenario: &Scenario, until: u64, story: &Story) -> Result<(), Diagn
     let changes = changes(scenario);
     let mut total = 0;
     for (index, change) in changes.iter().enumerate() {
-        if let Some(workload) = change.new_workload() {
+        if let Some(workload) = change.new_workload {
             let records = records_in(running_time(change, &changes[index + 1..], until), workload);
             total = records.saturating_add(total);
         }
@@ -45,10 +40,10 @@ fn running_time(start: &Change<'_>, later: &[Change<'_>], until: u64) -> u64 {
     let (mut time, mut since) = (0, Some(start.at));
     for change in later.iter().filter(|change| change.producer == start.producer) {
         time += since.map_or(0, |since| change.at.min(until).saturating_sub(since));
-        if change.new_workload().is_some() {
+        if change.new_workload.is_some() {
             return time;
         }
-        since = change.workload.map(|_| change.at);
+        since = change.resumes.then_some(change.at);
     }
     time + since.map_or(0, |since| until.saturating_sub(since))
 }
@@ -56,15 +51,17 @@ fn running_time(start: &Change<'_>, later: &[Change<'_>], until: u64) -> u64 {
 fn changes(scenario: &Scenario) -> Vec<Change<'_>> {
     let mut changes = Vec::new();
     for spec in &scenario.producers {
-        changes.push(Change { at: 0, producer: &spec.name, workload: spec.workload.as_ref() });
+        changes.push(Change { at: 0, producer: &spec.name, new_workload: spec.workload.as_ref(), resumes: false });
     }
     for entry in &scenario.script {
-        let at = entry.at.0;
-        changes.push(match &entry.command {
-            Command::SetWorkload { producer, workload } => Change { at, producer, workload: workload.as_ref() },
-            Command::Producer(spec) => Change { at, producer: &spec.name, workload: spec.workload.as_ref() },
+        let (producer, workload) = match &entry.command {
+            Command::SetWorkload { producer, workload } => (producer, workload.as_ref()),
+            Command::Producer(spec) => (&spec.name, spec.workload.as_ref()),
+            Command::ResumeWorkload { producer } => (producer, None),
             _ => continue,
-        });
+        };
+        let resumes = matches!(entry.command, Command::ResumeWorkload { .. });
+        changes.push(Change { at: entry.at.0, producer, new_workload: workload, resumes });
     }
     changes
 }

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use engine::pipeline::OUTPUT_TOPIC;
-use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec};
+use engine::scenario::{ConsumerSpec, ShareConsumerSpec};
+use engine::spelling::Spelled;
 use engine::{Command, Scenario};
 use moves::actions::Verb;
 use moves::variation;
@@ -53,8 +53,7 @@ pub fn starts(writer: &Writer, command: &Command) -> Vec<String> {
 
 /// Returns the line that declares the client that `command` starts, or `None` if no line can express it.
 pub fn declaration(writer: &Writer, command: &Command) -> Option<String> {
-    let group =
-        |name: &str| option(name, configs(command).and_then(|own| own.get("group.id")).map(|group| quote(group)));
+    let group = |name: &str| option(name, configs(command).and_then(|own| Some(quote(own.get("group.id")?))));
     let head = match command {
         Command::Producer(spec) => format!("producer {}", quote(&spec.name)),
         Command::Consumer(spec) => format!("consumer {}{}{}", quote(&spec.name), group("group"), sources(spec)),
@@ -76,15 +75,16 @@ pub fn with_default_reset(line: &str, config: &str) -> String {
 }
 
 fn sources(spec: &ConsumerSpec) -> String {
-    let output = option("to", spec.configs.get(OUTPUT_TOPIC).map(|topic| quote(topic)));
+    let output = option("to", spec.application.output_topic.as_deref().map(quote));
     option("topics", Some(list(&spec.subscribe))) + &option("assign", Some(list(&spec.assign))) + &output
 }
 
-fn configs(command: &Command) -> Option<&BTreeMap<String, String>> {
+/// The configs and spelled fields of the client that a command starts.
+fn configs(command: &Command) -> Option<BTreeMap<String, String>> {
     match command {
-        Command::Producer(ProducerSpec { configs, .. })
-        | Command::Consumer(ConsumerSpec { configs, .. })
-        | Command::ShareConsumer(ShareConsumerSpec { configs, .. }) => Some(configs),
+        Command::Producer(spec) => Some(spec.spelled_configs()),
+        Command::Consumer(spec) => Some(spec.spelled_configs()),
+        Command::ShareConsumer(spec) => Some(spec.configs.clone()),
         _ => None,
     }
 }
@@ -95,7 +95,7 @@ fn complete(writer: &Writer, mut head: String, wanted: &Command) -> Option<Strin
         writer.meaning(line).ok()?.commands.into_iter().find(|it| configs(it).is_some()).map(normal::command)
     };
     let with_configs = |head: &str| {
-        let line = format!("{head}{}", changed_configs(configs(&started(head)?)?, configs(wanted)?));
+        let line = format!("{head}{}", changed_configs(&configs(&started(head)?)?, &configs(wanted)?));
         (started(&line)? == *wanted).then_some(line)
     };
     head += &changed_fields(&started(&head)?, wanted);

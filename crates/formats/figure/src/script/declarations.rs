@@ -2,6 +2,7 @@
 //! Figure text is the small language in which an author describes a simulation and its picture.
 
 use engine::scenario::{BrokerSpec, Preload, TopicSpec};
+use engine::spelling::Spelled;
 use engine::{Command, Scenario};
 use moves::variation::{self, KafkaVersion, OFFSET_RESET};
 
@@ -201,14 +202,15 @@ fn cluster(scenario: &Scenario, brokers: &[BrokerSpec]) -> Vec<String> {
     let usual = state_of(&format!("overview\ncluster brokers={ids}")).unwrap_or_else(|| Scenario::empty(1));
     let version = Some(KafkaVersion::of(&scenario.cluster)).filter(|own| *own != KafkaVersion::of(&usual.cluster));
     let options = [
-        option("delay", (scenario.network != usual.network).then(|| duration(scenario.network.delay))),
+        option("delay", (scenario.network.delay != usual.network.delay).then(|| duration(scenario.network.delay))),
         option("version", version.map(KafkaVersion::text)),
-        changed_configs(&usual.cluster.configs, &scenario.cluster.configs),
+        changed_configs(&usual.spelled_configs(), &scenario.spelled_configs()),
     ];
     let mut lines = vec![format!("cluster brokers={ids}{}", options.concat())];
     for broker in brokers {
         let bandwidth = option("bandwidth", broker.bandwidth.map(|bytes| format!("{}B/s", bytes.0)));
-        let options = option("rack", broker.rack.as_deref().map(quote)) + &bandwidth + &configs(&broker.configs);
+        let options =
+            option("rack", broker.rack.as_deref().map(quote)) + &bandwidth + &configs(&broker.spelled_configs());
         let is_named = !options.is_empty() || (brokers.len() == 1 && !is_from_one);
         lines.extend(is_named.then(|| format!("broker {}{options}", broker.id)));
     }

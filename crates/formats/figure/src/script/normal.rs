@@ -16,7 +16,7 @@ pub fn is_same(one: &Command, other: &Command) -> bool {
 }
 
 pub fn is_same_entry(one: &Scripted, other: &Scripted) -> bool {
-    one.at == other.at && one.position() == other.position() && is_same(&one.command, &other.command)
+    one.at == other.at && one.after_entries == other.after_entries && is_same(&one.command, &other.command)
 }
 
 /// Returns the scripted commands of the scenario's selected variant, sorted by time.
@@ -49,7 +49,7 @@ pub fn command(mut command: Command) -> Command {
     match &mut command {
         Command::Producer(spec) => producer(spec),
         Command::Consumer(spec) => consumer(spec),
-        Command::SetWorkload { workload: Some(own), .. } if !engine::resumes_sending(own) => workload(own),
+        Command::SetWorkload { workload: Some(own), .. } => workload(own),
         Command::AlterTopicConfig { topic, name, value } => {
             let set = BTreeMap::from_iter(value.clone().map(|value| (name.clone(), value)));
             let delete = Vec::from_iter(value.is_none().then(|| name.clone()));

@@ -100,7 +100,6 @@ fn plain_moves(command: &Command) -> Vec<(String, Verb)> {
     }
     match command {
         Command::SlowDisk { broker, .. } => of(&format!("broker-{broker}"), Verb::SpeedUp),
-        Command::SetWorkload { producer, .. } => of(producer, Verb::ResumeSending),
         Command::CloseConsumer { consumer, .. } => of(consumer, Verb::LeaveGroup),
         Command::Seek { consumer, .. } | Command::SeekToBeginning { consumer, .. } => of(consumer, Verb::Rewind),
         Command::SeekToEnd { consumer, .. } => of(consumer, Verb::SeekToEnd),
@@ -109,7 +108,7 @@ fn plain_moves(command: &Command) -> Vec<(String, Verb)> {
             let verb = if *election == ElectionKind::Unclean { Verb::ElectUnclean } else { Verb::ElectPreferred };
             partitions.iter().take(1).map(|it| (format!("{}-{}", it.topic, it.partition), verb)).collect()
         }
-        other => engine::response_dropped_by(other).map_or_else(Vec::new, |name| of(name, Verb::DropResponse)),
+        _ => Vec::new(),
     }
 }
 

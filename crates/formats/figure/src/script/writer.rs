@@ -106,7 +106,7 @@ impl Writer {
                 _ = self.cursor.act(command);
             }
             entries.extend(std::iter::from_fn(|| script.next_if(|next| next.at < entry.at)));
-            let before = if entry.position().is_some() { passed } else { usize::MAX };
+            let before = if entry.after_entries.is_some() { passed } else { usize::MAX };
             entries.extend(std::iter::from_fn(|| script.next_if(|next| next.at == entry.at)).take(before));
             entries.push(entry);
         }
@@ -124,19 +124,19 @@ impl Writer {
         let (mut lines, mut done, mut last_role) = (Vec::<String>::new(), 0, None);
         let end = is_written.iter().rposition(|is_written| !is_written).map_or(0, |last| last + 1);
         for (index, entry) in entries[..end].iter().enumerate() {
-            let is_reached = self.cursor.run(Time::ZERO + entry.at, entry.position(), &mut |_| ()).await;
+            let is_reached = self.cursor.run(Time::ZERO + entry.at, entry.after_entries, &mut |_| ()).await;
             if index >= done && !is_written[index] {
                 let open = entries[index..].iter().zip(&is_written[index..]).zip(0..).take_while(
                     |((next, is_written), ahead)| {
                         !**is_written
                             && next.at == entry.at
-                            && next.position() == entry.position().map(|first| first + ahead)
+                            && next.after_entries == entry.after_entries.map(|first| first + ahead)
                     },
                 );
                 let commands = Vec::from_iter(open.map(|((next, _), _)| &next.command));
                 let found = is_reached.then(|| self.spell(&commands, wording)).flatten();
                 let (phrase, count, role) = found.unwrap_or_else(|| (generic::write(&entry.command), 1, None));
-                let position = entry.position().map(|position| format!("+{position}")).unwrap_or_default();
+                let position = entry.after_entries.map(|position| format!("+{position}")).unwrap_or_default();
                 let line = format!("{}{position} {phrase}", phrases::seconds(entry.at));
                 let last = lines.last_mut().filter(|_| role.is_some() && role == last_role && index == done);
                 match last.and_then(|last| Some((merged(last, &line)?, last))) {

@@ -22,11 +22,11 @@ fn duration(time: Duration) -> String {
 
 fn of_cluster(run: &RunFacts<'_>, command: &Command) -> Option<Account> {
     let cluster = Aspects::BROKERS.and(Aspects::PRODUCERS);
-    if let Some(producer) = engine::response_dropped_by(command) {
-        let title = tr!("The next response to {producer} will be lost", producer = run.label(producer));
-        return Some(Account::plain(title).of_producer(producer));
-    }
     Some(match command {
+        Command::DropResponse { producer } => {
+            let title = tr!("The next response to {producer} will be lost", producer = run.label(producer));
+            Account::plain(title).of_producer(producer)
+        }
         Command::StopBroker { broker } => Account::plain(tr!("Broker {broker} began a controlled shutdown")),
         Command::HoldFetches { broker } => Account::fault(tr!("Broker {broker} stopped fetching"))
             .noting(tr!("Its replicas copy no new records from their leaders."))

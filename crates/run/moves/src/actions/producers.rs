@@ -33,8 +33,7 @@ fn new_producer(state: State<'_>, workload: Option<Workload>) -> ProducerSpec {
 
 /// An idle producer with default configs.
 pub(super) fn java_producer(name: String) -> ProducerSpec {
-    let (configs, workload, metadata_age, random_start, only) = Default::default();
-    ProducerSpec { name, client: "java".to_owned(), configs, workload, metadata_age, random_start, only }
+    ProducerSpec { name, ..ProducerSpec::default() }
 }
 
 /// Sends one record, or without a value a tombstone. It starts a producer if none is free to send it.
@@ -134,11 +133,13 @@ pub fn producer(state: State<'_>, name: &str, send: Option<Command>) -> Vec<Offe
         let target = Target::Client(name.to_owned());
         let has_no_acks = crate::variation::acks_of(producer) == "0";
         let reason = has_no_acks.then_some(tr!("With acks=0 the broker sends no response."));
-        offers.push(Offer::one(Verb::DropResponse, engine::drop_response(name)).unless(reason));
+        offers
+            .push(Offer::one(Verb::DropResponse, Command::DropResponse { producer: name.to_string() }).unless(reason));
         offers.push(Offer::on(&target, Verb::Close));
         offers.extend(match spec.as_ref().and_then(|spec| spec.workload.as_ref()) {
             Some(_) => Some(Offer::on(&target, Verb::StopSending)),
-            None => workload.map(|_| Offer::one(Verb::ResumeSending, engine::resume_sending(name))),
+            None => workload
+                .map(|_| Offer::one(Verb::ResumeSending, Command::ResumeWorkload { producer: name.to_string() })),
         });
     }
     offers.extend(spec.clone().and_then(|spec| own_id(state, spec)));

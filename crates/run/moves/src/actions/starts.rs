@@ -15,7 +15,16 @@ fn client_of(command: &Command) -> Option<&str> {
         | Command::Consumer(ConsumerSpec { name, .. })
         | Command::ShareConsumer(ShareConsumerSpec { name, .. })
         | Command::SetWorkload { producer: name, .. }
+        | Command::ResumeWorkload { producer: name }
         | Command::SetProcessing { consumer: name, .. } => Some(name),
+        _ => None,
+    }
+}
+
+/// The workload with which a command replaces a producer's, if it does.
+fn workload_set_by(command: &Command) -> Option<&Option<Workload>> {
+    match command {
+        Command::SetWorkload { workload, .. } | Command::Producer(ProducerSpec { workload, .. }) => Some(workload),
         _ => None,
     }
 }
@@ -73,13 +82,18 @@ impl Starts {
     pub fn producer(&self, name: &str, now: Moment) -> Option<ProducerSpec> {
         let spec =
             self.of(name, now).find_map(|it| if let Command::Producer(spec) = it { Some(spec) } else { None })?;
-        let workload = self.workloads(name, now).next().flatten().and_then(|_| self.last_workload(name, now));
+        let is_sending = self.of(name, now).find_map(|command| match command {
+            Command::ResumeWorkload { .. } => Some(true),
+            other => workload_set_by(other).map(Option::is_some),
+        });
+        let workload = if is_sending? { self.last_workload(name, now) } else { None };
         Some(ProducerSpec { workload, metadata_age: None, only: Vec::new(), ..spec.clone() })
     }
 
     /// The last workload that a producer had, even if it has been stopped since.
     pub fn last_workload(&self, name: &str, now: Moment) -> Option<Workload> {
-        self.workloads(name, now).flatten().find(|workload| !engine::resumes_sending(workload))
+        let workload = self.of(name, now).find_map(|command| workload_set_by(command)?.clone())?;
+        Some(Workload { start: None, ..workload })
     }
 
     /// When a producer's process was started and with which workload, unless that has been replaced since.
@@ -88,15 +102,6 @@ impl Starts {
             (moment, Command::Producer(spec)) => Some((moment.time, spec.workload.as_ref()?)),
             _ => None,
         }
-    }
-
-    fn workloads(&self, name: &str, now: Moment) -> impl Iterator<Item = Option<Workload>> {
-        self.of(name, now).filter_map(|command| match command {
-            Command::SetWorkload { workload, .. } | Command::Producer(ProducerSpec { workload, .. }) => {
-                Some(workload.clone().map(|workload| Workload { start: None, ..workload }))
-            }
-            _ => None,
-        })
     }
 
     /// How a consumer was last started. A consumer that starts like this again is no longer established.

@@ -116,9 +116,11 @@ moves! {
         Client(producer) => AbortTransaction { producer, timeout_ms: None };
     StopSending = "stop-sending", msg!("Stop sending"), "stop-sending stop pause",
         Client(producer) => SetWorkload { producer, workload: None };
-    ResumeSending = "resume-sending", msg!("Resume sending"), "resume-sending resume";
+    ResumeSending = "resume-sending", msg!("Resume sending"), "resume-sending resume",
+        Client(producer) => ResumeWorkload { producer };
     SecondInstance = "second-instance", msg!("Start a second instance"), "";
-    DropResponse = "drop-response", msg!("Drop the next response"), "drop-response lose-response drop-ack lose-ack";
+    DropResponse = "drop-response", msg!("Drop the next response"), "drop-response lose-response drop-ack lose-ack",
+        Client(producer) => DropResponse { producer };
     Leave = "leave", msg!("Leave" as "action"), "leave close stop",
         Client(consumer) => CloseConsumer { consumer, operation: None };
     StopPolling = "stop-polling", msg!("Stop polling"), "stop-polling stall pause",

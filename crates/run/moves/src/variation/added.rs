@@ -29,7 +29,7 @@ pub fn with_added(scenario: &Scenario, commands: &[TimedCommand]) -> Scenario {
 pub fn additions<'a>(scenario: &'a Scenario, commands: &'a [TimedCommand], until: Time) -> Vec<(Time, &'a Command)> {
     let adds = |command: &Command| match command {
         Command::CreateTopic { .. } | Command::Producer(_) | Command::Consumer(_) | Command::ShareConsumer(_) => true,
-        Command::SetWorkload { workload: Some(workload), .. } => !engine::resumes_sending(workload),
+        Command::SetWorkload { workload, .. } => workload.is_some(),
         _ => false,
     };
     let scripted = scenario.script.iter().filter(|it| adds(&it.command) && scenario.includes(&it.only));
@@ -118,7 +118,7 @@ impl Added {
         let is_copy = |spec: &mut ConsumerSpec| !self.clients.is_empty() && !declares(&self.whole, &spec.name);
         for mut spec in result.consumers.extract_if(.., is_copy) {
             let at = spec.start.take().unwrap_or_default();
-            result.script.push(Scripted { at, command: Command::Consumer(spec), only: Vec::new() });
+            result.script.push(Scripted::new(at, None, Command::Consumer(spec)));
         }
         result
     }

@@ -3,6 +3,7 @@
 use engine::client::libraries::{Assignor, Feature};
 use engine::limits::{BROKERS_MAX, CONSUMERS_MAX, PARTITIONS_MAX};
 use engine::scenario::{ProducerSpec, TopicSpec};
+use engine::spelling::Spelled;
 use engine::{InputError, Scenario};
 
 use crate::variation::clients::{self, consumers_mut, producers, producers_mut};
@@ -40,7 +41,7 @@ pub fn apply(scenario: &mut Scenario, name: &str, value: &str) -> Result<(), Inp
         ("topic", config) => {
             edit_topic(scenario, "topic", "", &|topic| configs::set(&mut topic.configs, config, value))?
         }
-        ("cluster", config) => configs::set(&mut scenario.cluster.configs, config, value),
+        ("cluster", config) => scenario.edit_configs(|own| configs::set(own, config, value)),
         ("producer", config) => set_producer_config(scenario, config, value),
         ("consumer", config) => set_consumer_config(scenario, config, value),
         _ => set_switch(scenario, name, value)?,
@@ -64,7 +65,7 @@ pub fn switch(scenario: &Scenario, name: &str, value: &str) -> Result<Scenario, 
                 let error = refused(name, format!("A transactional producer cannot have {config}={value}."));
                 return Err(error.hint("Turn transactions off first."));
             }
-            producers_mut(&mut result).for_each(|spec| configs::settle_idempotence(&mut spec.configs, config));
+            producers_mut(&mut result).for_each(|spec| configs::settle_idempotence(spec, config));
         }
         ("partitions", own) => {
             if let Some(before) = topic(scenario, own) {
@@ -136,7 +137,7 @@ fn set_producer_config(scenario: &mut Scenario, name: &str, value: &str) {
     };
     let (fits_any, declared) = (producers(scenario).any(fits), scenario.producers.clone());
     for spec in producers_mut(scenario) {
-        if (fits(spec) || !fits_any) && follows(&spec.configs, declared.iter().map(|spec| &spec.configs), name) {
+        if (fits(spec) || !fits_any) && follows(spec, &declared, name) {
             configs::set_of_producer(spec, name, value);
         }
     }
@@ -147,15 +148,15 @@ fn set_consumer_config(scenario: &mut Scenario, name: &str, value: &str) {
     let declared = scenario.consumers.clone();
     for spec in consumers_mut(scenario) {
         let fits = configs::is_java(spec) || configs::of_consumer(spec, name).is_some();
-        if (fits || !fits_any) && follows(&spec.configs, declared.iter().map(|spec| &spec.configs), name) {
-            configs::set(&mut spec.configs, name, value);
+        if (fits || !fits_any) && follows(spec, &declared, name) {
+            spec.edit_configs(|own| configs::set(own, name, value));
         }
     }
 }
 
 /// Whether a client has the same value as a declared one, if there are any.
-fn follows<'a>(own: &configs::Configs, declared: impl Iterator<Item = &'a configs::Configs>, name: &str) -> bool {
-    declared.map(|other| other.get(name) == own.get(name)).max().unwrap_or(true)
+fn follows<T: Spelled>(own: &T, declared: &[T], name: &str) -> bool {
+    declared.iter().map(|other| other.spelled_config(name) == own.spelled_config(name)).max().unwrap_or(true)
 }
 
 fn set_switch(scenario: &mut Scenario, name: &str, value: &str) -> Result<(), InputError> {

@@ -75,7 +75,7 @@ impl Program {
         }
         let is_open = matches!(self.phase, Phase::Open | Phase::Added(_));
         let applies = match (&mut command, &self.phase) {
-            (Command::SetWorkload { workload: Some(workload), .. }, phase) if !engine::resumes_sending(workload) => {
+            (Command::SetWorkload { workload: Some(workload), .. }, phase) => {
                 let size = workload.records_per_transaction.or(workload.burst).unwrap_or(1);
                 workload.records_per_transaction = (*phase != Phase::Plain).then_some(size);
                 true
@@ -141,6 +141,7 @@ pub fn producer_of(command: &Command) -> Option<&String> {
         | Command::Crash { client: producer }
         | Command::Send { producer, .. }
         | Command::SetWorkload { producer, .. }
+        | Command::ResumeWorkload { producer }
         | Command::Close { producer, .. }
         | Command::InitTransactions { producer, .. }
         | Command::BeginTransaction { producer }

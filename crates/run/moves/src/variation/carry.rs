@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use engine::scenario::{ConsumerSpec, ProducerSpec, Scripted, Workload};
+use engine::scenario::{ConsumerApplication, ConsumerSpec, ProducerSpec, Scripted, Workload};
 use engine::timeline::TimedCommand;
 use engine::{Command, Moment, Scenario, Time};
 
@@ -33,11 +33,19 @@ pub fn is_written_for(scenario: &Scenario, command: &Command) -> bool {
         own.keys().eq(other.keys()) && own.iter().all(|(name, value)| is_identity(name) || other[name] == *value)
     };
     match command {
-        Command::Producer(spec) => producer_model(scenario, spec)
-            .is_some_and(|model| model.client == spec.client && are_alike(&spec.configs, &model.configs)),
+        Command::Producer(spec) => producer_model(scenario, spec).is_some_and(|model| {
+            model.client == spec.client
+                && are_alike(&spec.configs, &model.configs)
+                && are_alike(&spec.disabled_configs, &model.disabled_configs)
+                && spec.application == model.application
+                && spec.disabled_application == model.disabled_application
+        }),
         Command::Consumer(spec) => consumer_model(scenario, spec).is_some_and(|model| {
             configs::consumer_library(model).id == configs::consumer_library(spec).id
                 && are_alike(&spec.configs, &model.configs)
+                && are_alike(&spec.disabled_configs, &model.disabled_configs)
+                && spec.application == model.application
+                && spec.disabled_application == model.disabled_application
         }),
         _ => false,
     }
@@ -148,6 +156,9 @@ impl<'a> Carrier<'a> {
         if is_instance || old.client == new.client {
             let client = std::mem::replace(&mut spec.client, new.client.clone());
             merge(&mut spec.configs, &old.configs, &new.configs);
+            merge(&mut spec.disabled_configs, &old.disabled_configs, &new.disabled_configs);
+            follow(&mut spec.application, &old.application, &new.application);
+            follow(&mut spec.disabled_application, &old.disabled_application, &new.disabled_application);
             configs::set_library(spec, &client);
         }
     }
@@ -161,7 +172,7 @@ impl<'a> Carrier<'a> {
         if let Some((old, new)) = model.zip(varied).filter(|(old, new)| library(old) != library(new)) {
             if library(spec) == library(old) {
                 set_consumer_library(spec, library(new));
-                merge(&mut spec.configs, &old.configs, &new.configs);
+                merge_consumer(spec, old, new);
             }
             return;
         }
@@ -172,7 +183,7 @@ impl<'a> Carrier<'a> {
         if let Some(old) = consumer_model(self.from, &unswitched)
             && let Some(new) = consumers(self.to).find(|new| new.name == old.name)
         {
-            merge(&mut spec.configs, &old.configs, &new.configs);
+            merge_consumer(spec, old, new);
             follow(&mut spec.client, &old.client, &new.client);
             follow(&mut spec.processing, &old.processing, &new.processing);
             follow(&mut spec.listener, &old.listener, &new.listener);
@@ -216,7 +227,7 @@ fn consumer_model<'a>(scenario: &'a Scenario, spec: &ConsumerSpec) -> Option<&'a
 }
 
 fn is_identity(config: &str) -> bool {
-    [INSTANCE_ID, TRANSACTIONAL_ID].contains(&configs::enabled_name(config))
+    [INSTANCE_ID, TRANSACTIONAL_ID].contains(&config)
 }
 
 fn follow<T: Clone + PartialEq>(own: &mut T, old: &T, new: &T) {
@@ -237,10 +248,27 @@ pub(super) fn follow_workload(workload: &mut Workload, producer: &str, from: &Sc
     }
 }
 
+fn merge_consumer(own: &mut ConsumerSpec, old: &ConsumerSpec, new: &ConsumerSpec) {
+    let is_pipeline = own.application.is_pipeline();
+    let merge_application = |own: &mut ConsumerApplication, old: &ConsumerApplication, new: &ConsumerApplication| {
+        follow(&mut own.commit, &old.commit, &new.commit);
+        follow(&mut own.store_offsets, &old.store_offsets, &new.store_offsets);
+        follow(&mut own.poll_ahead, &old.poll_ahead, &new.poll_ahead);
+        if is_pipeline {
+            follow(&mut own.output_topic, &old.output_topic, &new.output_topic);
+            follow(&mut own.transactional_id_prefix, &old.transactional_id_prefix, &new.transactional_id_prefix);
+            merge(&mut own.producer_configs, &old.producer_configs, &new.producer_configs);
+        }
+    };
+    merge(&mut own.configs, &old.configs, &new.configs);
+    merge(&mut own.disabled_configs, &old.disabled_configs, &new.disabled_configs);
+    merge_application(&mut own.application, &old.application, &new.application);
+    merge_application(&mut own.disabled_application, &old.disabled_application, &new.disabled_application);
+}
+
 fn merge(own: &mut Configs, old: &Configs, new: &Configs) {
-    let is_pipeline = own.contains_key(engine::pipeline::OUTPUT_TOPIC);
     for name in old.keys().chain(new.keys()) {
-        if own.get(name) == old.get(name) && !is_identity(name) && (is_pipeline || !engine::pipeline::is_config(name)) {
+        if own.get(name) == old.get(name) && !is_identity(name) {
             match new.get(name) {
                 Some(value) => configs::set(own, name, value),
                 None => drop(own.remove(name)),

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 pub use config_keys::names::{AUTO_COMMIT, IDEMPOTENCE, INSTANCE_ID, TRANSACTIONAL_ID};
 use config_keys::{Configured, Key};
 pub use config_keys::{commit_order, of_consumer, of_producer};
-use engine::application::{DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID, RESEND};
 use engine::client::configs::{self, ConfigLibrary, Definition, canonical_name};
 use engine::client::libraries::{Acks, Feature, Library};
 use engine::scenario::{ConsumerSpec, ProducerSpec};
 use engine::snapshot::ProducerSnapshot;
+use engine::spelling::{RESEND, Spelled};
 
 pub type Configs = BTreeMap<String, String>;
 
@@ -61,39 +61,64 @@ pub fn set(configs: &mut Configs, name: &str, value: &str) {
     configs.insert(name.to_owned(), value.to_owned());
 }
 
-/// A config's name without the prefix that disables it.
-pub fn enabled_name(name: &str) -> &str {
-    name.strip_prefix(DISABLED_PREFIX).unwrap_or(name)
+/// Configs that a switch can disable and restore.
+pub struct Switchable<'a> {
+    pub enabled: &'a mut Configs,
+    pub disabled: &'a mut Configs,
 }
 
-/// Comments out the configs whose name and value pass a test.
-pub fn disable_if(configs: &mut Configs, test: &dyn Fn(&str, &str) -> bool) {
-    for (name, value) in configs.clone() {
-        if !name.starts_with(DISABLED_PREFIX) && test(&name, &value) {
-            configs.remove(&name);
-            configs.insert(format!("{DISABLED_PREFIX}{name}"), value);
+impl<'a> Switchable<'a> {
+    pub fn of_producer(spec: &'a mut ProducerSpec) -> Switchable<'a> {
+        Switchable { enabled: &mut spec.configs, disabled: &mut spec.disabled_configs }
+    }
+
+    pub fn of_consumer(spec: &'a mut ConsumerSpec) -> Switchable<'a> {
+        Switchable { enabled: &mut spec.configs, disabled: &mut spec.disabled_configs }
+    }
+
+    /// The configs of the producer that a consumer's application has.
+    pub fn of_output(spec: &'a mut ConsumerSpec) -> Switchable<'a> {
+        Switchable {
+            enabled: &mut spec.application.producer_configs,
+            disabled: &mut spec.disabled_application.producer_configs,
         }
+    }
+
+    /// Disables the configs whose name and value pass a test.
+    pub fn disable_if(&mut self, test: &dyn Fn(&str, &str) -> bool) {
+        for (name, value) in self.enabled.clone().into_iter().filter(|(name, value)| test(name, value)) {
+            self.enabled.remove(&name);
+            self.disabled.insert(name, value);
+        }
+    }
+
+    /// Restores disabled configs. A value that has been set since takes precedence.
+    pub fn enable_if(&mut self, test: &dyn Fn(&str, &str) -> bool) {
+        for (name, value) in self.disabled.clone().into_iter().filter(|(name, value)| test(name, value)) {
+            self.disabled.remove(&name);
+            self.enabled.entry(name).or_insert(value);
+        }
+    }
+
+    pub fn disable(&mut self, name: &str) {
+        self.disable_if(&|own, _| own == name);
+    }
+
+    /// Makes sure that a config is set: to the value that it has or had, or else to `fallback`.
+    pub fn enable_or(&mut self, name: &str, fallback: &str) {
+        self.enable_if(&|own, _| own == name);
+        self.enabled.entry(name.to_owned()).or_insert_with(|| fallback.to_owned());
     }
 }
 
-/// Restores disabled configs. A value that has been set since takes precedence.
-pub fn enable_if(configs: &mut Configs, test: &dyn Fn(&str, &str) -> bool) {
-    for (disabled, value) in configs.clone() {
-        if let Some(name) = disabled.strip_prefix(DISABLED_PREFIX).filter(|name| test(name, &value)) {
-            configs.remove(&disabled);
-            configs.entry(name.to_owned()).or_insert(value);
-        }
-    }
+/// Disables a field of an application, if it is set.
+pub fn disable_field<T>(enabled: &mut Option<T>, disabled: &mut Option<T>) {
+    *disabled = enabled.take().or(disabled.take());
 }
 
-pub fn disable(configs: &mut Configs, name: &str) {
-    disable_if(configs, &|own, _| own == name);
-}
-
-/// Makes sure that a config is set: to the value that it has or had, or else to `fallback`.
-pub fn enable_or(configs: &mut Configs, name: &str, fallback: &str) {
-    enable_if(configs, &|own, _| own == name);
-    configs.entry(name.to_owned()).or_insert_with(|| fallback.to_owned());
+/// Restores a disabled field of an application. A value that has been set since takes precedence.
+pub fn enable_field<T>(enabled: &mut Option<T>, disabled: &mut Option<T>) {
+    *enabled = enabled.take().or(disabled.take());
 }
 
 /// Whether the producer of a client library has this config.
@@ -104,8 +129,10 @@ pub fn has_producer_config(client: &str, name: &str) -> bool {
 /// Sets a config, in place of its aliases.
 pub fn set_of_producer(spec: &mut ProducerSpec, name: &str, value: &str) {
     let library = library(&spec.client);
-    spec.configs.retain(|own, _| canonical_name(library, own) != canonical_name(library, name));
-    set(&mut spec.configs, name, value);
+    spec.edit_configs(|configs| {
+        configs.retain(|own, _| canonical_name(library, own) != canonical_name(library, name));
+        set(configs, name, value);
+    });
 }
 
 /// Changes a producer's library. Configs that the new one lacks are disabled until a library has them again.
@@ -116,9 +143,6 @@ pub fn set_library(spec: &mut ProducerSpec, client: &str) {
         return;
     }
     let accepts = |library: &Library, name: &str, value: &str| {
-        if name == RESEND {
-            return library.dialect.configs() == ConfigLibrary::Java;
-        }
         library.why_lacking(name).is_none() && configs::validate(library.dialect.configs(), name, value).is_ok()
     };
     let old_names = old.dialect.configs();
@@ -129,9 +153,17 @@ pub fn set_library(spec: &mut ProducerSpec, client: &str) {
             set(&mut spec.configs, alias.name, &value);
         }
     }
-    enable_if(&mut spec.configs, &|name, value| !accepts(old, name, value) && accepts(new, name, value));
+    let resend = &mut spec.application.resend;
+    let disabled_resend = &mut spec.disabled_application.resend;
+    match [old, new].map(|library| library.dialect.configs() == ConfigLibrary::Java) {
+        [false, true] => enable_field(resend, disabled_resend),
+        [true, false] => disable_field(resend, disabled_resend),
+        _ => {}
+    }
+    let mut own = Switchable::of_producer(spec);
+    own.enable_if(&|name, value| !accepts(old, name, value) && accepts(new, name, value));
     // Only librdkafka refuses a name that no library knows.
-    disable_if(&mut spec.configs, &|name, value| {
+    own.disable_if(&|name, value| {
         !accepts(new, name, value) && (accepts(old, name, value) || (new.is_librdkafka() && !old.is_librdkafka()))
     });
 }
@@ -141,19 +173,20 @@ pub fn prevents_transactions(name: &str, value: &str) -> bool {
 }
 
 /// Resolves a conflict between `enable.idempotence=true` and other configs in favor of the one that was just set.
-pub fn settle_idempotence(configs: &mut Configs, changed: &str) {
+pub fn settle_idempotence(spec: &mut ProducerSpec, changed: &str) {
     let is_demand = |name: &str, value: &str| name == IDEMPOTENCE && value.eq_ignore_ascii_case("true");
-    let has = |test: &dyn Fn(&str, &str) -> bool| configs.iter().any(|(name, value)| test(name, value));
+    let mut own = Switchable::of_producer(spec);
+    let has = |test: &dyn Fn(&str, &str) -> bool| own.enabled.iter().any(|(name, value)| test(name, value));
     match changed {
-        _ if configs.contains_key(TRANSACTIONAL_ID) => {}
-        IDEMPOTENCE if has(&is_demand) => disable_if(configs, &prevents_idempotence),
-        IDEMPOTENCE => enable_if(configs, &prevents_idempotence),
-        _ if has(&prevents_idempotence) => disable_if(configs, &is_demand),
-        _ => enable_if(configs, &is_demand),
+        _ if own.enabled.contains_key(TRANSACTIONAL_ID) => {}
+        IDEMPOTENCE if has(&is_demand) => own.disable_if(&prevents_idempotence),
+        IDEMPOTENCE => own.enable_if(&prevents_idempotence),
+        _ if has(&prevents_idempotence) => own.disable_if(&is_demand),
+        _ => own.enable_if(&is_demand),
     }
 }
 
 /// Whether a producer has a `transactional.id`, even a disabled one.
 pub fn has_id(spec: &ProducerSpec) -> bool {
-    spec.configs.contains_key(TRANSACTIONAL_ID) || spec.configs.contains_key(DISABLED_TRANSACTIONAL_ID)
+    spec.configs.contains_key(TRANSACTIONAL_ID) || spec.disabled_configs.contains_key(TRANSACTIONAL_ID)
 }

@@ -2,10 +2,9 @@
 
 use engine::client::configs::{consumer_definition, is_librdkafka_config};
 use engine::client::libraries::{Assignor, Library};
-use engine::pipeline::PRODUCER_PREFIX;
 use engine::scenario::ConsumerSpec;
 
-use crate::variation::configs;
+use crate::variation::configs::{self, Switchable};
 use crate::variation::protocol::STRATEGY;
 
 pub use config_keys::names::RESET as OFFSET_RESET;
@@ -25,12 +24,19 @@ pub fn set_consumer_library(spec: &mut ConsumerSpec, client: &str) {
     let (old, new) = (configs::consumer_library(spec), Library::of(client));
     spec.client = Some(client.to_owned());
     if old.is_librdkafka() != new.is_librdkafka() {
-        translate(&mut spec.configs, old, new);
+        rename(&mut spec.configs, new);
+        translate_values(&mut spec.configs, old, new);
+        translate_values(&mut spec.disabled_configs, old, new);
     }
-    configs::enable_if(&mut spec.configs, &|name, _| !has(old, name) && has(new, name));
-    // Disable the configs that the new library lacks. If neither library knows a name, it is disabled only for
-    // librdkafka, which rejects unknown names.
-    configs::disable_if(&mut spec.configs, &|name, _| !has(new, name) && (has(old, name) || new.is_librdkafka()));
+    keep_supported(Switchable::of_consumer(spec), old, new, has_consumer_config);
+    keep_supported(Switchable::of_output(spec), old, new, Library::has_producer_config);
+}
+
+/// Restores the configs that only the new library has, and disables those that it lacks. If neither library knows a
+/// name, it is disabled only for librdkafka, which rejects unknown names.
+fn keep_supported(mut own: Switchable<'_>, old: &Library, new: &Library, has: fn(&Library, &str) -> bool) {
+    own.enable_if(&|name, _| !has(old, name) && has(new, name));
+    own.disable_if(&|name, _| !has(new, name) && (has(old, name) || new.is_librdkafka()));
 }
 
 /// Writes out the library's default for `auto.offset.reset` if the consumer has no group. Such a consumer would
@@ -44,29 +50,27 @@ pub fn pin_default_reset(spec: &mut ConsumerSpec) {
     }
 }
 
-fn has(library: &Library, name: &str) -> bool {
-    match name.strip_prefix(PRODUCER_PREFIX) {
-        Some(name) => library.has_producer_config(name),
-        None if name.starts_with("app.") => true,
-        None if library.is_librdkafka() => is_librdkafka_config(name),
-        None => consumer_definition(name).is_some(),
-    }
+fn has_consumer_config(library: &Library, name: &str) -> bool {
+    if library.is_librdkafka() { is_librdkafka_config(name) } else { consumer_definition(name).is_some() }
 }
 
-fn translate(own: &mut configs::Configs, old: &Library, new: &Library) {
+fn rename(own: &mut configs::Configs, new: &Library) {
     for (java, librdkafka) in NAMES {
         let (from, to) = if new.is_librdkafka() { (java, librdkafka) } else { (librdkafka, java) };
         if let Some(value) = own.remove(from) {
             own.insert(to.to_owned(), value);
         }
     }
+}
+
+fn translate_values(own: &mut configs::Configs, old: &Library, new: &Library) {
     let respelled = |entry: &str| {
         let known =
             Assignor::ALL.into_iter().find(|it| entry.trim().rsplit('.').next() == Some(old.assignor_name(*it)));
         known.map_or(entry, |assignor| new.assignor_name(assignor)).to_owned()
     };
     for (name, value) in own {
-        *value = match (configs::enabled_name(name), value.as_str()) {
+        *value = match (name.as_str(), value.as_str()) {
             (STRATEGY, list) => Vec::from_iter(list.split(',').map(respelled)).join(","),
             ("auto.offset.reset", "smallest" | "beginning") => "earliest".to_owned(),
             ("auto.offset.reset", "largest" | "end") => "latest".to_owned(),

@@ -2,8 +2,8 @@
 
 use engine::Scenario;
 use engine::client::configs::{broker_definitions, topic_definitions};
-use engine::disk;
 use engine::scenario::{Brokers, ProducerSpec, TopicSpec};
+use engine::spelling::{BROKER_SPELLINGS, Spelled};
 
 use crate::variation::clients::{consumers, members, producers};
 use crate::variation::configs::{self, INSTANCE_ID, SELECTOR};
@@ -51,10 +51,11 @@ pub fn current(scenario: &Scenario, name: &str) -> Option<String> {
         }
         ("consumer", config) => return configs::of_consumer(consumers(scenario).next()?, config),
         ("topic", config) => return topic_config(scenario, config),
-        ("cluster", disk::STORAGE) => {
-            configs::given_or_default(&scenario.cluster.configs, disk::DEFINITIONS, disk::STORAGE)?
+        ("cluster", config) => {
+            let mut definitions = broker_definitions().iter().chain(BROKER_SPELLINGS);
+            let default = || Some(definitions.find(|known| known.name == config)?.default.to_owned());
+            return scenario.spelled_config(config).or_else(default);
         }
-        ("cluster", config) => configs::given_or_default(&scenario.cluster.configs, broker_definitions(), config)?,
         ("choice", choice) => scenario.choices.get(choice)?,
         _ => return workload_setting(scenario, name),
     };

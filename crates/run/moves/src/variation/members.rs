@@ -1,25 +1,26 @@
 //! Changes consumers: how each one behaves, and how many a group has.
 
 use engine::Scenario;
-use engine::application::{COMMIT, POLL_AHEAD};
-use engine::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
-use engine::scenario::ConsumerSpec;
+use engine::scenario::{CommitOrder, ConsumerSpec};
 
 use crate::variation::clients::{first_group, has_client, is_member};
-use crate::variation::configs::{self, AUTO_COMMIT, INSTANCE_ID};
+use crate::variation::configs::{self, AUTO_COMMIT, INSTANCE_ID, Switchable};
 use crate::variation::{Protocol, assignor, transactions};
 
 /// Gives one consumer the value of a switch, if that applies to it. `rack` is for a consumer that needs one.
 pub fn set(spec: &mut ConsumerSpec, name: &str, value: &str, rack: Option<&str>) {
     match (name, value) {
-        ("fetch_from", "rack") => configs::enable_or(&mut spec.configs, "client.rack", rack.unwrap_or_default()),
+        ("fetch_from", "rack") => Switchable::of_consumer(spec).enable_or("client.rack", rack.unwrap_or_default()),
         ("transactions", _) => transactions::set_of_pipeline(spec, value == "on"),
         ("commit", _) if spec.configs.contains_key("group.id") => set_commit(spec, value),
         _ if !is_member(spec) => {}
         ("protocol", _) => Protocol::ALL.iter().filter(|it| it.text() == value).for_each(|it| it.ask_for(spec)),
         ("assignor", _) => assignor::set(spec, value),
-        ("membership", "static") => configs::enable_or(&mut spec.configs, INSTANCE_ID, &spec.name),
-        ("membership", _) => configs::disable(&mut spec.configs, INSTANCE_ID),
+        ("membership", "static") => {
+            let id = spec.name.clone();
+            Switchable::of_consumer(spec).enable_or(INSTANCE_ID, &id);
+        }
+        ("membership", _) => Switchable::of_consumer(spec).disable(INSTANCE_ID),
         _ => {}
     }
 }
@@ -28,18 +29,23 @@ fn set_commit(spec: &mut ConsumerSpec, order: &str) {
     if configs::commit_order(spec) == order {
         return;
     }
-    let own = &mut spec.configs;
-    own.retain(|name, _| ![COMMIT, AUTO_COMMIT].contains(&configs::enabled_name(name)));
+    spec.configs.remove(AUTO_COMMIT);
+    spec.disabled_configs.remove(AUTO_COMMIT);
+    let own = &mut spec.application;
+    let disabled = &mut spec.disabled_application;
+    own.commit = None;
+    disabled.commit = None;
+
     // A transaction commits its offsets after processing.
-    configs::disable(own, TRANSACTIONAL_ID_PREFIX);
+    configs::disable_field(&mut own.transactional_id_prefix, &mut disabled.transactional_id_prefix);
     match order {
-        "before" => configs::disable(own, POLL_AHEAD),
-        _ => configs::enable_if(own, &|name, _| name == POLL_AHEAD),
+        "before" => configs::disable_field(&mut own.poll_ahead, &mut disabled.poll_ahead),
+        _ => configs::enable_field(&mut own.poll_ahead, &mut disabled.poll_ahead),
     }
-    match (order, own.contains_key(OUTPUT_TOPIC)) {
+    match (order, own.is_pipeline()) {
         ("auto", false) | ("after", true) => {}
-        ("auto", true) => configs::set(own, AUTO_COMMIT, "true"),
-        _ => configs::set(own, COMMIT, order),
+        ("auto", true) => configs::set(&mut spec.configs, AUTO_COMMIT, "true"),
+        _ => own.commit = CommitOrder::from_text(order),
     }
 }
 
@@ -71,7 +77,7 @@ pub fn set_count(scenario: &mut Scenario, count: usize) -> Option<()> {
 /// Another member with the same configs, apart from those that identify it.
 pub fn copy_member(mut spec: ConsumerSpec, name: String) -> ConsumerSpec {
     spec.configs.remove("client.id");
-    let ids = spec.configs.iter_mut().filter(|(config, _)| configs::enabled_name(config) == INSTANCE_ID);
-    ids.for_each(|(_, id)| id.clone_from(&name));
+    let ids = spec.configs.get_mut(INSTANCE_ID).into_iter().chain(spec.disabled_configs.get_mut(INSTANCE_ID));
+    ids.for_each(|id| id.clone_from(&name));
     ConsumerSpec { name, member_id: None, ..spec }
 }

@@ -6,7 +6,8 @@ use engine::client::libraries::{Assignor, Feature};
 use engine::scenario::ConsumerSpec;
 use messages::tr;
 
-use crate::variation::{Switch, configs};
+use crate::variation::Switch;
+use crate::variation::configs::{self, Switchable};
 
 pub const REMOTE: &str = "group.remote.assignor";
 
@@ -72,12 +73,12 @@ impl Protocol {
     pub fn ask_for(self, member: &mut ConsumerSpec) {
         match Protocol::of_member(member) {
             old if old == self => return,
-            Protocol::Eager => configs::disable(&mut member.configs, STRATEGY),
+            Protocol::Eager => Switchable::of_consumer(member).disable(STRATEGY),
             Protocol::Cooperative => drop(member.configs.remove(STRATEGY)),
             Protocol::Consumer => {
                 member.configs.remove("group.protocol");
-                configs::disable(&mut member.configs, REMOTE);
-                configs::enable_if(&mut member.configs, &|name, _| CLASSIC_ONLY.contains(&name));
+                Switchable::of_consumer(member).disable(REMOTE);
+                Switchable::of_consumer(member).enable_if(&|name, _| CLASSIC_ONLY.contains(&name));
                 (member.member_id, member.pattern) = (None, member.pattern.take().or(member.re2j.take()));
             }
         }
@@ -85,17 +86,14 @@ impl Protocol {
             Protocol::Eager => {
                 let library = configs::consumer_library(member);
                 let own = library.assignors.iter().copied().find(|it| *it != Assignor::CooperativeSticky);
-                configs::enable_or(
-                    &mut member.configs,
-                    STRATEGY,
-                    library.assignor_name(own.unwrap_or(Assignor::Range)),
-                );
+                Switchable::of_consumer(member)
+                    .enable_or(STRATEGY, library.assignor_name(own.unwrap_or(Assignor::Range)));
             }
             Protocol::Cooperative => ask_for_assignors(member, &["cooperative-sticky"]),
             Protocol::Consumer => {
                 configs::set(&mut member.configs, "group.protocol", "consumer");
-                configs::enable_if(&mut member.configs, &|name, _| name == REMOTE);
-                configs::disable_if(&mut member.configs, &|name, _| CLASSIC_ONLY.contains(&name));
+                Switchable::of_consumer(member).enable_if(&|name, _| name == REMOTE);
+                Switchable::of_consumer(member).disable_if(&|name, _| CLASSIC_ONLY.contains(&name));
             }
         }
     }

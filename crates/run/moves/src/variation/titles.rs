@@ -2,6 +2,7 @@
 
 use engine::Scenario;
 use engine::scenario::{BrokerSpec, Brokers};
+use engine::spelling::Spelled;
 use messages::{Message, msg, tr, trn};
 
 use crate::variation::clients::{consumers, producers};
@@ -98,10 +99,10 @@ fn names(scenario: &Scenario) -> Vec<String> {
     names.extend(producers(scenario).map(|spec| format!("client.{}", spec.name)));
     names.extend(scenario.topics.iter().map(|topic| format!("partitions.{}", topic.name)));
     names.extend(plain("assignor transactions commit fetch_from members replication_factor producer.acks"));
-    let owners = (producers(scenario).map(|spec| ("producer", &spec.configs)))
-        .chain(consumers(scenario).take(1).map(|spec| ("consumer", &spec.configs)))
-        .chain([("cluster", &scenario.cluster.configs)])
-        .chain(scenario.topics.first().map(|topic| ("topic", &topic.configs)));
+    let owners = (producers(scenario).map(|spec| ("producer", spec.spelled_configs())))
+        .chain(consumers(scenario).take(1).map(|spec| ("consumer", spec.spelled_configs())))
+        .chain([("cluster", scenario.spelled_configs())])
+        .chain(scenario.topics.first().map(|topic| ("topic", topic.configs.clone())));
     for (owner, configs) in owners {
         names.extend(configs.keys().map(|config| format!("{owner}.{config}")));
     }

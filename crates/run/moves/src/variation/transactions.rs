@@ -3,23 +3,21 @@
 //! That concerns a scenario's pipelines. Without any, it concerns the producers that have or had a `transactional.id`,
 //! or else all that can have one. Switched off, an application skips its transactional calls, so they stay in the run.
 
-use engine::application::COMMIT;
-use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX, TRANSACTIONAL_ID_PREFIX};
-use engine::scenario::{ConsumerSpec, ProducerSpec, Scripted};
+use engine::scenario::{CommitOrder, ConsumerSpec, ProducerSpec, Scripted};
 use engine::{Command, Duration, Scenario};
 
 use crate::variation::calls::Program;
 use crate::variation::clients::{consumers, producers, producers_mut, script};
-use crate::variation::configs::{self, AUTO_COMMIT, TRANSACTIONAL_ID, has_id, prevents_transactions};
+use crate::variation::configs::{self, AUTO_COMMIT, Switchable, TRANSACTIONAL_ID, has_id, prevents_transactions};
 
 pub fn current(scenario: &Scenario) -> Option<&'static str> {
-    let is_on = (pipelines(scenario).map(|spec| spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX)).max())
+    let is_on = (pipelines(scenario).map(|spec| spec.application.is_transactional()).max())
         .or_else(|| concerned(scenario).map(|spec| spec.configs.contains_key(TRANSACTIONAL_ID)).max())?;
     Some(if is_on { "on" } else { "off" })
 }
 
 fn pipelines(scenario: &Scenario) -> impl Iterator<Item = &ConsumerSpec> {
-    consumers(scenario).filter(|spec| spec.configs.contains_key(OUTPUT_TOPIC))
+    consumers(scenario).filter(|spec| spec.application.is_pipeline())
 }
 
 /// The producers that the switch applies to.
@@ -35,21 +33,25 @@ pub fn concerned(scenario: &Scenario) -> impl Iterator<Item = &ProducerSpec> {
 }
 
 pub fn set_of_pipeline(spec: &mut ConsumerSpec, is_on: bool) {
-    let own = &mut spec.configs;
-    if !own.contains_key(OUTPUT_TOPIC) {
+    if !spec.application.is_pipeline() {
         return;
     }
-    let conflicts = |name: &str, value: &str| {
-        matches!((name, value), (COMMIT, "before") | (AUTO_COMMIT, "true"))
-            || name.strip_prefix(PRODUCER_PREFIX).is_some_and(|name| prevents_transactions(name, value))
-    };
+    let is_auto_commit = |name: &str, value: &str| name == AUTO_COMMIT && value == "true";
+    let is_early = |order: &mut CommitOrder| *order == CommitOrder::Before;
+    let own = &mut spec.application;
+    let disabled = &mut spec.disabled_application;
     if is_on {
-        let prefix = format!("{}-", own.get("group.id").map_or("app", String::as_str));
-        configs::enable_or(own, TRANSACTIONAL_ID_PREFIX, &prefix);
-        configs::disable_if(own, &conflicts);
+        let group = spec.configs.get("group.id").map_or("app", String::as_str);
+        configs::enable_field(&mut own.transactional_id_prefix, &mut disabled.transactional_id_prefix);
+        own.transactional_id_prefix.get_or_insert_with(|| format!("{group}-"));
+        configs::disable_field(&mut own.commit.take_if(is_early), &mut disabled.commit);
+        Switchable::of_consumer(spec).disable_if(&is_auto_commit);
+        Switchable::of_output(spec).disable_if(&prevents_transactions);
     } else {
-        configs::disable(own, TRANSACTIONAL_ID_PREFIX);
-        configs::enable_if(own, &conflicts);
+        configs::disable_field(&mut own.transactional_id_prefix, &mut disabled.transactional_id_prefix);
+        configs::enable_field(&mut own.commit, &mut disabled.commit.take_if(is_early));
+        Switchable::of_consumer(spec).enable_if(&is_auto_commit);
+        Switchable::of_output(spec).enable_if(&prevents_transactions);
     }
 }
 
@@ -59,11 +61,11 @@ pub fn set_of_producer(spec: &mut ProducerSpec, id: Option<&str>) {
         if let (false, Some(workload)) = (has_id(spec), &mut spec.workload) {
             workload.records_per_transaction.get_or_insert(workload.burst.unwrap_or(1));
         }
-        configs::enable_or(&mut spec.configs, TRANSACTIONAL_ID, id);
-        configs::disable_if(&mut spec.configs, &prevents_transactions);
+        Switchable::of_producer(spec).enable_or(TRANSACTIONAL_ID, id);
+        Switchable::of_producer(spec).disable_if(&prevents_transactions);
     } else if spec.configs.contains_key(TRANSACTIONAL_ID) {
-        configs::disable(&mut spec.configs, TRANSACTIONAL_ID);
-        configs::enable_if(&mut spec.configs, &prevents_transactions);
+        Switchable::of_producer(spec).disable(TRANSACTIONAL_ID);
+        Switchable::of_producer(spec).enable_if(&prevents_transactions);
     }
 }
 
@@ -87,13 +89,19 @@ fn add_calls(scenario: &mut Scenario, name: &str) {
     let declared = scenario.producers.iter().find(|spec| spec.name == name && scenario.includes(&spec.only));
     let start = declared.map(|spec| Scripted {
         at: Duration::ZERO,
+        after_entries: None,
         command: Command::Producer(spec.clone()),
         only: spec.only.clone(),
     });
     let mut entries = std::mem::take(&mut scenario.script);
     entries.sort_by_cached_key(|entry| entry.at);
-    let mut complete = |Scripted { at, command, only }| {
-        program.complete(command).into_iter().map(move |command| Scripted { at, command, only: only.clone() })
+    let mut complete = |Scripted { at, after_entries, command, only }| {
+        program.complete(command).into_iter().map(move |command| Scripted {
+            at,
+            after_entries,
+            command,
+            only: only.clone(),
+        })
     };
     // The scenario itself starts a declared producer.
     scenario.script.extend(start.into_iter().flat_map(&mut complete).skip(1));

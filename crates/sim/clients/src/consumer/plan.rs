@@ -5,7 +5,7 @@ mod library;
 pub mod pipeline;
 
 use assignor::client::{Assignor, Library};
-pub(crate) use commit::{CommitOrder, CommitPlan, Committable, HandOver};
+pub(crate) use commit::{CommitPlan, Committable, HandOver};
 use config::definitions::libraries::{self, ConsumerBehavior};
 use config::definitions::{ConfigRefusal, ConsumerValues, Effective};
 use config::input::{check_label, refused};
@@ -13,7 +13,9 @@ pub use pipeline::PipelinePlan;
 use protocol::error::{InputError, KafkaError};
 use protocol::group::GroupType;
 use protocol::ids::{Name, NodeId, TopicPartition};
+pub(crate) use protocol::spec::CommitOrder;
 use protocol::spec::{ConsumerSpec, Listener};
+use protocol::spelling::Spelled;
 use protocol::time::Duration;
 use runtime::rng::Stream;
 
@@ -161,6 +163,7 @@ impl ConsumerPlan {
     /// Validates a consumer that starts now. Also returns the exception that its `subscribe` throws, if any.
     pub fn started(spec: &ConsumerSpec, path: &str, seed: u64) -> Result<(ConsumerPlan, Option<KafkaError>), Refusal> {
         check_label(&spec.name, &format!("{path}.name"))?;
+        spec.check_spellings(path)?;
         let row = library::find(spec, path)?;
         let is_librdkafka = row.is_librdkafka();
         let library = row.consumer_names();
@@ -369,6 +372,7 @@ mod tests {
             let text = refused(|spec| {
                 spec.client = Some("librdkafka".into());
                 spec.configs.extend(configs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
+                spec.read_spellings();
             });
             assert!(text.contains(part), "{text}");
         }

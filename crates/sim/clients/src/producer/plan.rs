@@ -5,7 +5,6 @@ mod workload;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use config::application::{self, DISABLED_TRANSACTIONAL_ID, RESEND};
 use config::definitions::libraries::{Feature, Library};
 use config::definitions::{ConfigRefusal, Dialect, Effective, Warning};
 use config::input::{check_label, refused, unknown_client};
@@ -13,7 +12,9 @@ use config::view::shared_configs;
 use partitioner::Client;
 use protocol::error::InputError;
 use protocol::ids::Name;
+use protocol::snapshot::Pipeline;
 use protocol::spec::ProducerSpec;
+use protocol::spelling::Spelled;
 use protocol::time::Duration;
 
 use super::calls::Calling;
@@ -24,6 +25,7 @@ pub use workload::WorkloadPlan;
 pub use workload::{KeySource, Pace, check_total_rate, encode_key, shown};
 
 const METADATA_AGE: &str = "metadata.max.age.ms";
+const TRANSACTIONAL_ID: &str = "transactional.id";
 
 /// A validated producer.
 #[derive(Clone, Debug)]
@@ -37,6 +39,8 @@ pub struct ProducerPlan {
     pub dialect: Dialect,
     pub settings: Settings,
     pub configs: BTreeMap<Name, Name>,
+    /// The application that owns it, if it has a consumer.
+    pub pipeline: Option<Pipeline>,
     pub(crate) warnings: Vec<Warning>,
     pub workload: Option<Rc<WorkloadPlan>>,
     pub(crate) metadata_age: Duration,
@@ -51,13 +55,14 @@ impl ProducerPlan {
     /// Validates a producer. `path` is its location in the input.
     pub fn new(spec: &ProducerSpec, path: &str) -> Result<ProducerPlan, InputError> {
         check_label(&spec.name, &format!("{path}.name"))?;
+        spec.check_spellings(path)?;
         let client = partitioner::client(&spec.client)
             .ok_or_else(|| unknown_client(&spec.client).at(format!("{path}.client")))?;
         let library = Library::of(client.id);
         let dialect = library.dialect;
         let rejected = |refusal: ConfigRefusal| refused(&refusal, format!("{path}.configs.\"{}\"", refusal.name));
         let Effective { mut configs, ignored: mut warnings } =
-            library.effective_producer(&library_configs(spec)).map_err(rejected)?;
+            library.effective_producer(&spec.configs).map_err(rejected)?;
         let used = shared_configs(&configs);
         let adjusted = library.check_producer(&configs).map_err(rejected)?;
         configs.extend(adjusted.iter().map(|warning| (warning.name.to_string(), warning.value.clone())));
@@ -86,9 +91,10 @@ impl ProducerPlan {
             // A failed record dooms its transaction, so there is nothing to gain from another attempt.
             resends: resends(spec, dialect, path)? && settings.transactional_id.is_none(),
             skips_transactions: settings.transactional_id.is_none()
-                && spec.configs.contains_key(DISABLED_TRANSACTIONAL_ID),
+                && spec.disabled_configs.contains_key(TRANSACTIONAL_ID),
             settings,
             configs: used,
+            pipeline: None,
             warnings,
             workload: None,
             metadata_age,
@@ -128,29 +134,21 @@ impl ProducerPlan {
 
 /// Checks the configs that a producer passes to its library, as that library's constructor does.
 pub fn check_producer(spec: &ProducerSpec) -> Result<(), ConfigRefusal> {
-    Library::of(&spec.client).check_producer(&library_configs(spec)).map(drop)
-}
-
-fn library_configs(spec: &ProducerSpec) -> BTreeMap<String, String> {
-    let mut configs = application::enabled(&spec.configs);
-    configs.remove(RESEND);
-    configs
+    Library::of(&spec.client).check_producer(&spec.configs).map(drop)
 }
 
 /// Explains why a switch to this library has turned the application's transactions off.
 fn lacks_transactions(spec: &ProducerSpec, library: &Library) -> Option<Warning> {
-    let value = spec.configs.get(DISABLED_TRANSACTIONAL_ID)?.clone();
+    let value = spec.disabled_configs.get(TRANSACTIONAL_ID)?.clone();
     let reason = library.require(Feature::Transactions).err()?;
     let text = format!("{reason} The producer sends its records without them.");
-    Some(Warning { name: "transactional.id".to_owned(), value, text })
+    Some(Warning { name: TRANSACTIONAL_ID.to_owned(), value, text })
 }
 
 fn resends(spec: &ProducerSpec, dialect: Dialect, path: &str) -> Result<bool, InputError> {
-    let text = match spec.configs.get(RESEND).map(|value| value.trim().to_ascii_lowercase()).as_deref() {
-        None | Some("false") => return Ok(false),
-        Some("true") if dialect == Dialect::Java => return Ok(true),
-        Some("true") => "app.resend is simulated only for the Java client.",
-        Some(_) => "app.resend must be \"true\" or \"false\".",
-    };
-    Err(InputError::new("scenario.config", text).at(format!("{path}.configs.\"{RESEND}\"")))
+    if spec.application.resends() && dialect != Dialect::Java {
+        let text = "An application that resends records is simulated only for the Java client.";
+        return Err(InputError::new("scenario.config", text).at(format!("{path}.application.resend")));
+    }
+    Ok(spec.application.resends())
 }

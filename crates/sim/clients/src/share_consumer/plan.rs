@@ -35,9 +35,9 @@ impl ShareConsumerPlan {
             }
             Refusal::Input(error)
         })?;
-        if let Some(name) = spec.configs.keys().find(|name| config::pipeline::is_config(name)) {
+        if let Some(name) = spec.configs.keys().find(|name| protocol::spelling::is_of_pipeline(name)) {
             let text = format!("A share consumer commits no offsets, so it cannot have {name}.");
-            return Err(crate::consumer::plan::pipeline::invalid(path, name, text).into());
+            return Err(InputError::new("scenario.config", text).at(format!("{path}.configs.\"{name}\"")).into());
         }
         let own = |name: &str| spec.configs.get(name).map(|value| value.trim().to_ascii_lowercase());
         let is_explicit = own("share.acknowledgement.mode").is_some_and(|mode| mode == "explicit");

@@ -117,7 +117,7 @@ pub fn check_dynamic(
         broker_definitions()
             .iter()
             .chain(DYNAMIC_ONLY)
-            .chain(super::storage::DEFINITIONS)
+            .chain(super::spellings::BROKER_SPELLINGS)
             .find(|definition| definition.name == name)
     };
     // Unknown names are accepted, because they may belong to a plugin.

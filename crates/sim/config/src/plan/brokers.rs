@@ -6,6 +6,7 @@ use protocol::error::InputError;
 use protocol::limits::BROKERS_MAX;
 use protocol::message::ClusterImage;
 use protocol::scenario::{BrokerSpec, Brokers, Cluster};
+use protocol::spelling::Spelled;
 use protocol::time::Duration;
 
 use crate::definitions::{dynamic_only_definitions, validate_broker};
@@ -78,6 +79,7 @@ pub fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> {
     let mut ids = BTreeSet::new();
     for (index, spec) in specs.iter().enumerate() {
         let path = format!("cluster.brokers[{index}]");
+        spec.check_spellings(&path)?;
         if spec.id > i32::MAX as u32 || !ids.insert(spec.id) {
             let text = format!("Broker id {} is used twice or too large.", spec.id);
             return Err(InputError::new("scenario.broker_id", text).at(format!("{path}.id")));
@@ -94,17 +96,15 @@ pub fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> {
         rack: spec.rack,
         produce_time: spec.produce_time.unwrap_or_default(),
         bandwidth: spec.bandwidth.map(|bandwidth| bandwidth.0),
-        is_ephemeral: crate::disk::is_ephemeral(cluster, spec.id),
+        is_ephemeral: cluster.is_ephemeral(spec.id),
     };
     Ok(specs.into_iter().map(plan).collect())
 }
 
 /// Validates the static configs of every broker.
 pub(super) fn static_configs(cluster: &Cluster, features: Features) -> Result<StaticConfigs, InputError> {
-    let mut of_brokers = cluster.configs.clone();
-    of_brokers.retain(|name, _| !crate::network::is_config(name));
-    check(&of_brokers, features, "cluster.configs")?;
-    let mut fixed = StaticConfigs { cluster: shared_configs(&of_brokers), ..StaticConfigs::default() };
+    check(&cluster.configs, features, "cluster.configs")?;
+    let mut fixed = StaticConfigs { cluster: shared_configs(&cluster.configs), ..StaticConfigs::default() };
     let list = match &cluster.brokers {
         Brokers::List(list) => list.as_slice(),
         Brokers::Count(_) => &[],

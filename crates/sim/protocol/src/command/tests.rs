@@ -14,6 +14,8 @@ fn commands_are_read_and_written_as_documented() {
     check(r#"{ "do": "send", "producer": "orders-service", "topic": "events", "key": "user-1", "value": "login" }"#);
     check(r#"{ "do": "producer", "name": "p", "client": "librdkafka", "configs": { "partitioner": "murmur2" } }"#);
     check(r#"{ "do": "set_workload", "producer": "p" }"#);
+    check(r#"{ "do": "resume_workload", "producer": "p" }"#);
+    check(r#"{ "do": "drop_response", "producer": "p" }"#);
     check(r#"{ "do": "close", "producer": "p" }"#);
     check(r#"{ "do": "close", "producer": "p", "timeout_ms": 500 }"#);
     check(r#"{ "do": "share_consumer", "name": "a", "subscribe": ["jobs"], "acknowledge": { "reject_every": 4 } }"#);

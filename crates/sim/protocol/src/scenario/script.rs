@@ -12,36 +12,29 @@ use crate::error::InputError;
 use crate::limits::COMMANDS_MAX;
 use crate::time::Duration;
 
-/// A command that runs automatically, after everything else that happens at the same time.
+/// A command that runs automatically at a set time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Scripted"))]
+#[serde(remote = "Self", deny_unknown_fields)]
 pub struct Scripted {
     /// When the command runs, measured from the start.
     pub at: Duration,
+    /// Runs the command after this many of the messages, timers and commands at that time. By default it runs after all
+    /// of them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after_entries: Option<u64>,
     /// The command to run.
     pub command: Command,
     /// Includes this entry only for the listed values of the scenario's `choices`, such as `["crash=between"]`.
-    /// `"after 3 entries"` runs the command within its instant, once that many queue entries have been processed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub only: Vec<String>,
 }
 
 impl Scripted {
-    /// A command at the end of its instant, or after `position` queue entries of it.
-    pub fn new(at: Duration, position: Option<u64>, command: Command) -> Scripted {
-        Scripted { at, command, only: Vec::from_iter(position.map(|entries| format!("after {entries} entries"))) }
+    /// A command for all choices, at the end of its instant or after some of its queue entries.
+    pub fn new(at: Duration, after_entries: Option<u64>, command: Command) -> Scripted {
+        Scripted { at, after_entries, command, only: Vec::new() }
     }
-
-    /// How many queue entries of its instant come before it; `None` for all of them.
-    pub fn position(&self) -> Option<u64> {
-        self.only.iter().find_map(|condition| position_in(condition))
-    }
-}
-
-/// The type is released and cannot gain a field, so a position is one of its conditions.
-fn position_in(condition: &str) -> Option<u64> {
-    condition.strip_prefix("after ")?.strip_suffix(" entries")?.parse().ok()
 }
 
 impl Scenario {
@@ -78,8 +71,7 @@ impl Scenario {
         for (kind, lists) in lists {
             for (index, only) in lists.into_iter().enumerate() {
                 let known = |entry: &String| split(entry).is_some_and(|(name, _)| self.choices.contains_key(name));
-                let is_position = |entry: &String| kind == "script" && position_in(entry).is_some();
-                if let Some(entry) = only.iter().find(|entry| !known(entry) && !is_position(entry)) {
+                if let Some(entry) = only.iter().find(|entry| !known(entry)) {
                     let text = format!("\"{entry}\" does not match any of this scenario's choices.");
                     let hint = "Write NAME=VALUE, with NAME listed in choices.";
                     let path = format!("{kind}[{index}].only");

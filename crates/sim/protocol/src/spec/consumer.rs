@@ -6,13 +6,14 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::ConsumerApplication;
 use crate::time::Duration;
 
 /// A consumer. With `subscribe`, `pattern` or `re2j`, it joins the group that its `group.id` config names. With
 /// `assign`, it reads fixed partitions.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Consumer"))]
-#[serde(deny_unknown_fields)]
+#[serde(remote = "Self", deny_unknown_fields)]
 pub struct ConsumerSpec {
     /// The consumer's name, which is also its `client.id`. It must be unique.
     pub name: String,
@@ -38,6 +39,15 @@ pub struct ConsumerSpec {
     /// Consumer configs, such as `group.id` or `auto.offset.reset`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub configs: BTreeMap<String, String>,
+    /// What the application does with this consumer.
+    #[serde(default, skip_serializing_if = "ConsumerApplication::is_default")]
+    pub application: ConsumerApplication,
+    /// Configs that a switch has turned off. Their values are kept, so that switching back restores them.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub disabled_configs: BTreeMap<String, String>,
+    /// Fields of `application` that a switch has turned off.
+    #[serde(default, skip_serializing_if = "ConsumerApplication::is_default")]
+    pub disabled_application: ConsumerApplication,
     /// The member id to use with `group.protocol=consumer`. It is random by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub member_id: Option<String>,

@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::ProducerApplication;
 use crate::time::Duration;
 
 /// A producer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Producer"))]
-#[serde(deny_unknown_fields)]
+#[serde(remote = "Self", deny_unknown_fields)]
 pub struct ProducerSpec {
     /// The producer's name, which must be unique.
     pub name: String,
@@ -19,6 +20,16 @@ pub struct ProducerSpec {
     /// Producer configs, named as in the client library, such as `linger.ms`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub configs: BTreeMap<String, String>,
+    /// What the application does with this producer.
+    #[serde(default, skip_serializing_if = "ProducerApplication::is_default")]
+    pub application: ProducerApplication,
+    /// Configs that a switch has turned off. Their values are kept, so that switching back restores them. With
+    /// `transactional.id` among them, the application skips its transactional calls.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub disabled_configs: BTreeMap<String, String>,
+    /// Fields of `application` that a switch has turned off.
+    #[serde(default, skip_serializing_if = "ProducerApplication::is_default")]
+    pub disabled_application: ProducerApplication,
     /// The records that the producer sends automatically.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workload: Option<Workload>,
@@ -31,6 +42,24 @@ pub struct ProducerSpec {
     /// Includes this entry only for the listed values of the scenario's `choices`, such as `["crash=between"]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub only: Vec<String>,
+}
+
+impl Default for ProducerSpec {
+    /// An idle Java producer without a name.
+    fn default() -> ProducerSpec {
+        ProducerSpec {
+            name: String::new(),
+            client: java(),
+            configs: BTreeMap::new(),
+            application: ProducerApplication::default(),
+            disabled_configs: BTreeMap::new(),
+            disabled_application: ProducerApplication::default(),
+            workload: None,
+            metadata_age: None,
+            random_start: None,
+            only: Vec::new(),
+        }
+    }
 }
 
 /// The records that a producer sends automatically.

@@ -112,7 +112,7 @@ fn recovery(model: &Model<'_>, events: &[&Event], index: usize) -> Option<(u32, 
     let mut earlier = events[..index].iter().rev();
     match &event.kind {
         EventKind::BrokerStarted { broker } if event.moment.time > Time::ZERO => {
-            let is_ephemeral = engine::disk::is_ephemeral(&model.input.run().scenario.cluster, *broker);
+            let is_ephemeral = model.input.run().scenario.cluster.is_ephemeral(*broker);
             Some(if is_ephemeral {
                 (*broker, Change::StartedEmpty, Tone::Warn)
             } else {

@@ -52,7 +52,7 @@ impl<'a> History<'a> {
     }
 
     fn work(&mut self, workload: Option<&'a Workload>) {
-        if let Some(workload) = workload.filter(|workload| !engine::resumes_sending(workload)) {
+        if let Some(workload) = workload {
             self.write(&workload.topic, Some(workload), !workload.keys.is_empty() || workload.key_pattern.is_some());
         }
     }

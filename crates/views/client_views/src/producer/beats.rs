@@ -46,9 +46,10 @@ fn phases(decision: &Decision, skips_stations: bool) -> &'static [(SendPhase, u3
 fn changes_status(command: &Command, producer: &str) -> bool {
     match command {
         Command::SetWorkload { producer: client, workload: None }
+        | Command::DropResponse { producer: client }
         | Command::Crash { client }
         | Command::Freeze { client } => client == producer,
-        _ => engine::response_dropped_by(command) == Some(producer),
+        _ => false,
     }
 }
 

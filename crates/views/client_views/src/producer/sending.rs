@@ -36,7 +36,9 @@ pub fn offers(model: &Model<'_>, key: Option<&str>, encoding: Option<Encoding>) 
 pub fn is_by_hand(model: &Model<'_>) -> bool {
     let declared = if model.input.subject.declares_added { model.source.workload } else { None };
     let is_own = |command: &Command| match command {
-        Command::Send { producer: name, .. } => **name == *model.source.producer.name,
+        Command::Send { producer: name, .. } | Command::ResumeWorkload { producer: name } => {
+            **name == *model.source.producer.name
+        }
         Command::SetWorkload { producer: name, workload } | Command::Producer(ProducerSpec { name, workload, .. }) => {
             let is_declared = declared.is_some() && (workload.is_none() || workload.as_ref() == declared);
             **name == *model.source.producer.name && !is_declared

@@ -320,8 +320,8 @@ fn is_visible(command: &Command) -> bool {
 
 /// Whether a card confirms a command, whose effect may come much later.
 fn is_confirmed(command: &Command, layers: Layers) -> bool {
-    use Command::{SeekToBeginning, SeekToEnd, SetWorkload};
-    (layers.whole_system && matches!(command, SeekToBeginning { .. } | SeekToEnd { .. } | SetWorkload { .. }))
-        || matches!(command, Command::Close { .. } | Command::FetchOnce { .. })
-        || engine::response_dropped_by(command).is_some()
+    use Command::{ResumeWorkload, SeekToBeginning, SeekToEnd, SetWorkload};
+    (layers.whole_system
+        && matches!(command, SeekToBeginning { .. } | SeekToEnd { .. } | SetWorkload { .. } | ResumeWorkload { .. }))
+        || matches!(command, Command::Close { .. } | Command::FetchOnce { .. } | Command::DropResponse { .. })
 }

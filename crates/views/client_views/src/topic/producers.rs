@@ -102,7 +102,9 @@ fn command_without_traffic<'a>(input: &Input<'a>) -> Option<&'a Command> {
 fn is_drop_pending(input: &Input<'_>, producer: &str) -> bool {
     let past = input.run().past.iter().rev();
     let since_loss = past.take_while(|event| missed_response(event) != Some(producer));
-    since_loss.filter_map(events::command).any(|command| engine::response_dropped_by(command) == Some(producer))
+    since_loss
+        .filter_map(events::command)
+        .any(|command| matches!(command, Command::DropResponse { producer: name } if name == producer))
 }
 
 /// A command that a producer's status confirms, because its effect may come much later.
@@ -127,6 +129,7 @@ fn confirmation(input: &Input<'_>, producer: &str) -> Option<Confirmation> {
         Command::SetWorkload { producer: name, workload } if name == producer => {
             Some(if workload.is_some() { Confirmation::Sending } else { Confirmation::Stopped })
         }
+        Command::ResumeWorkload { producer: name } if name == producer => Some(Confirmation::Sending),
         Command::Close { producer: name, .. } if name == producer => Some(Confirmation::WillClose),
         Command::CommitTransaction { producer: name, .. } if name == producer => {
             is_blocked().then_some(Confirmation::WillCommit)
@@ -134,7 +137,7 @@ fn confirmation(input: &Input<'_>, producer: &str) -> Option<Confirmation> {
         Command::AbortTransaction { producer: name, .. } if name == producer => {
             is_blocked().then_some(Confirmation::WillAbort)
         }
-        _ if engine::response_dropped_by(command) == Some(producer) => {
+        Command::DropResponse { producer: name } if name == producer => {
             is_drop_pending(input, producer).then_some(Confirmation::WillLoseAck)
         }
         _ => None,

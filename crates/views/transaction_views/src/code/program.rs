@@ -2,7 +2,8 @@
 
 use config_keys::{Configured, Key};
 use engine::Command;
-use engine::pipeline::{self, OUTPUT_TOPIC};
+use engine::pipeline;
+use engine::scenario::CommitOrder;
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::Call;
@@ -109,7 +110,7 @@ fn sends(run: &Run<'_>, producer: &ProducerSnapshot) -> Vec<Line> {
 }
 
 fn of_pipeline(spec: &ConsumerSpec, is_transactional: bool) -> Vec<Line> {
-    let output = spec.configs.get(OUTPUT_TOPIC).map(|topic| topic.trim());
+    let output = spec.application.output_topic.as_deref();
     let poll = Line::new(Statement::Poll);
     let send = Line::send(output);
     if is_transactional {
@@ -118,7 +119,7 @@ fn of_pipeline(spec: &ConsumerSpec, is_transactional: bool) -> Vec<Line> {
     }
     let mut lines = vec![poll, send, Line::new(Statement::Flush)];
     if !spec.is_on(Key::AutoCommit) {
-        let place = if spec.runs_with(Key::Commit, "before") { 1 } else { lines.len() };
+        let place = if spec.application.commit == Some(CommitOrder::Before) { 1 } else { lines.len() };
         lines.insert(place, Line::new(Statement::CommitOffsets));
     }
     lines

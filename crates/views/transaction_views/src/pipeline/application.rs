@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use config_keys::{Configured, Key};
-use engine::pipeline::{self, OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
+use engine::pipeline;
 use engine::scenario::ConsumerSpec;
+use engine::scenario::{CommitOrder, ConsumerApplication};
 use engine::{Command, Duration};
 use moves::actions;
 use picture::{Picture, marks};
@@ -62,19 +63,18 @@ impl Application {
     fn of(spec: &ConsumerSpec) -> Option<(Application, Instance)> {
         let (output, producer) = match &spec.copy_to {
             Some(copy) => (copy.topic.clone(), copy.producer.clone()),
-            None => (spec.configs.get(OUTPUT_TOPIC)?.trim().to_owned(), pipeline::producer_name(&spec.name)),
+            None => (spec.application.output_topic.clone()?, pipeline::producer_name(&spec.name)),
         };
-        let commits_by_itself = spec.copy_to.is_none()
-            && !spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX)
-            && !spec.is_on(Key::AutoCommit);
+        let commits_by_itself =
+            spec.copy_to.is_none() && !spec.application.is_transactional() && !spec.is_on(Key::AutoCommit);
         let application = Application {
             group: spec.configs.get("group.id").cloned(),
             inputs: Vec::new(),
             output,
             instances: Vec::new(),
             is_copier: spec.copy_to.is_some(),
-            is_transactional: spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX),
-            commits_first: spec.runs_with(Key::Commit, "before"),
+            is_transactional: spec.application.is_transactional(),
+            commits_first: spec.application.commit == Some(CommitOrder::Before),
             overridden_library: spec.client.clone().filter(|client| commits_by_itself && client != "java"),
         };
         let client_id = spec.configs.get("client.id").unwrap_or(&spec.name).clone();
@@ -115,7 +115,6 @@ pub fn missing(input: &Input<'_>) -> Picture {
 
     // The application is a consumer with an output topic, in a group of its own.
     let configs = [
-        (OUTPUT_TOPIC, output.as_str()),
         ("auto.offset.reset", "earliest"),
         ("group.id", name.as_str()),
         ("isolation.level", "read_committed"),
@@ -123,6 +122,7 @@ pub fn missing(input: &Input<'_>) -> Picture {
     ];
     let consumer = ConsumerSpec {
         configs: BTreeMap::from_iter(configs.map(|(name, value)| (name.to_owned(), value.to_owned()))),
+        application: ConsumerApplication { output_topic: Some(output.clone()), ..ConsumerApplication::default() },
         name,
         subscribe: vec![topic.name.to_string()],
         processing: Some(Duration::from_secs(1)),

@@ -45,16 +45,19 @@ impl Interests {
         let sets = |name: &str| scenario.producers.iter().any(|it| it.configs.contains_key(name));
 
         // A summary shows idempotence only if the scenario configures it or drops a response.
-        let lost_response = commands().any(|it| engine::response_dropped_by(it).is_some());
+        let lost_response = commands().any(|it| matches!(it, Command::DropResponse { .. }));
         let is_summary = subject.names_layer(super::SUMMARY);
         let idempotence = !is_summary || lost_response || sets("enable.idempotence");
 
         // Lookups are worth showing only in a simple scenario: default timing, no faults, and a single producer or only
         // consumers.
         let configs = scenario.producers.iter().map(|it| &it.configs);
-        let is_tuned = configs.chain(scenario.consumers.iter().map(|it| &it.configs)).any(|it| !notable(it).is_empty());
-        let is_plain =
-            commands().all(|it| crate::call::call_of(it).is_some() || matches!(it, Command::SetWorkload { .. }));
+        let of_consumers = scenario.consumers.iter().flat_map(|it| [&it.configs, &it.application.producer_configs]);
+        let is_tuned = configs.chain(of_consumers).any(|it| !notable(it).is_empty());
+        let is_plain = commands().all(|it| {
+            crate::call::call_of(it).is_some()
+                || matches!(it, Command::SetWorkload { .. } | Command::ResumeWorkload { .. })
+        });
         let has_one_party = last.producers.len() + usize::from(!last.consumers.is_empty()) == 1;
 
         let setup = subject.shows_extra("setup");
@@ -82,8 +85,7 @@ pub fn has_records(last: &Snapshot) -> bool {
 }
 
 fn notable(configs: &BTreeMap<String, String>) -> Vec<String> {
-    let own = configs.iter().filter(|(name, _)| !name.starts_with("simulator."));
-    let shown = own.filter_map(|(name, value)| {
+    let shown = configs.iter().filter_map(|(name, value)| {
         let line = format!("{name}={value}");
         (TIMING.iter().any(|it| name.contains(it)) || OUTCOME.iter().any(|it| line.contains(it))).then_some(line)
     });
@@ -94,7 +96,11 @@ fn notable(configs: &BTreeMap<String, String>) -> Vec<String> {
 pub fn configs(run: &Run<'_>, node: &NodeId, topic: Option<&str>) -> Vec<String> {
     let scenario = run.scenario;
     let configs = match node {
-        NodeId::Producer { name } => scenario.producers.iter().find(|it| *it.name == **name).map(|it| &it.configs),
+        NodeId::Producer { name } => {
+            let declared = scenario.producers.iter().find(|it| *it.name == **name).map(|it| &it.configs);
+            let owner = scenario.consumers.iter().find(|it| *engine::pipeline::producer_name(&it.name) == **name);
+            declared.or(owner.map(|it| &it.application.producer_configs))
+        }
         NodeId::Consumer { name } => scenario.consumers.iter().find(|it| *it.name == **name).map(|it| &it.configs),
         _ => scenario.topics.iter().find(|it| Some(&*it.name) == topic).map(|it| &it.configs),
     };

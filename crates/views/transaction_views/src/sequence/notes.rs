@@ -137,9 +137,12 @@ fn usual_site(event: &Event) -> Option<Site<'_>> {
         EventKind::RecordsRead { consumer, .. } | EventKind::ConsumerFailed { consumer, .. } => {
             Site::Node(NodeId::Consumer { name: consumer.clone() })
         }
-        EventKind::CommandApplied { command, .. } => {
-            Site::Node(NodeId::Producer { name: engine::response_dropped_by(command)?.into() })
-        }
+        EventKind::CommandApplied { command, .. } => match &**command {
+            engine::Command::DropResponse { producer } => {
+                Site::Node(NodeId::Producer { name: producer.as_str().into() })
+            }
+            _ => return None,
+        },
         EventKind::SendFailed { producer, .. } => Site::Node(NodeId::Producer { name: producer.clone() }),
         EventKind::BrokerStopped { broker, .. }
         | EventKind::BrokerStarted { broker }

@@ -61,10 +61,7 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
         name: name.clone(),
         client: "java".to_owned(),
         configs: BTreeMap::from([("transactional.id".to_owned(), name.clone())]),
-        workload: None,
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
+        ..Default::default()
     }));
 
     // Run one transaction, unless the user has all the moves to do so.

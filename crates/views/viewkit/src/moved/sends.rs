@@ -46,5 +46,7 @@ fn workloads(scenario: &Scenario) -> impl Iterator<Item = &Workload> {
 }
 
 fn sending_commands(scenario: &Scenario) -> impl Iterator<Item = &Command> {
-    script(scenario).filter(|command| matches!(command, Command::Send { .. } | Command::SetWorkload { .. }))
+    script(scenario).filter(|command| {
+        matches!(command, Command::Send { .. } | Command::SetWorkload { .. } | Command::ResumeWorkload { .. })
+    })
 }

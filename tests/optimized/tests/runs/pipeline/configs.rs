@@ -1,12 +1,13 @@
 //! Configs and commands that an application refuses, and where the error points.
 
+use engine::spelling::{Spelled, spelled_path};
 use engine::{Scenario, Simulation};
 
 use super::run::{EAGER, LIBRDKAFKA, Run, TRANSACTIONS, scenario};
 
 fn check(scenario: &Scenario, path: &str, part: &str) {
     let error = Simulation::new(scenario).unwrap_err();
-    assert_eq!(error.path, path, "{error}");
+    assert_eq!(spelled_path(&error.path), path, "{error}");
     assert!(error.to_string().contains(part), "{error}");
 }
 
@@ -15,12 +16,12 @@ fn a_bad_config_is_named() {
     for (name, value, part) in [
         ("app.output.topic", "a b", "Topic name is invalid"),
         ("app.transactional.id.prefix", " ", "must not be empty"),
-        ("app.producer.transactional.id", "x", "Set app.transactional.id.prefix instead"),
+        ("app.producer.transactional.id", "x", "Set the transactional.id prefix instead"),
         ("app.producer.linger.ms", "soon", "Not a number"),
         ("enable.auto.commit", "true", "outside the transaction"),
     ] {
         let mut scenario = scenario(EAGER, TRANSACTIONS);
-        scenario.consumers[1].configs.insert(name.into(), value.into());
+        scenario.consumers[1].edit_configs(|configs| drop(configs.insert(name.into(), value.into())));
         check(&scenario, &format!("consumer[1].configs.\"{name}\""), part);
     }
     let unknown = scenario(LIBRDKAFKA, "\"app.producer.buffer.memory\" = \"1\"");
@@ -34,10 +35,9 @@ fn an_application_needs_an_output_topic_a_group_and_a_free_name() {
         change(&mut scenario);
         scenario
     };
-    let no_topic = changed(|scenario| drop(scenario.consumers[1].configs.remove("app.output.topic")));
-    check(&no_topic, "consumer[1].configs.\"app.producer.transaction.timeout.ms\"", "without app.output.topic");
-    let no_group =
-        changed(|scenario| drop(scenario.consumers[0].configs.insert("app.output.topic".into(), "t".into())));
+    let no_topic = changed(|scenario| scenario.consumers[1].application.output_topic = None);
+    check(&no_topic, "consumer[1].configs.\"app.producer.transaction.timeout.ms\"", "without an output topic");
+    let no_group = changed(|scenario| scenario.consumers[0].application.output_topic = Some("t".into()));
     check(&no_group, "consumer[0].configs.\"app.output.topic\"", "needs a group.id");
     check(&changed(|scenario| scenario.producers[0].name = "B-out".into()), "consumer[2].name", "is taken");
     check(&changed(|scenario| scenario.consumers[1].name = "x".repeat(61)), "consumer[1].name", "60 characters");

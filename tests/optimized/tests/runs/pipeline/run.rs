@@ -6,6 +6,7 @@ use std::rc::Rc;
 use engine::event::Record;
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::{ConsumerSnapshot, ProducerSnapshot};
+use engine::spelling::Spelled;
 use engine::{Command, Event, EventKind, InputError, Scenario, Simulation, Time};
 
 /// How many orders there are.
@@ -72,7 +73,7 @@ pub fn scenario((client, group): Setup, configs: &str) -> Scenario {
     ];
     for member in &mut scenario.consumers[1..] {
         for (name, value) in defaults.iter().chain(group) {
-            member.configs.entry(name.to_string()).or_insert(value.to_string());
+            member.edit_configs(|configs| _ = configs.entry(name.to_string()).or_insert(value.to_string()));
         }
     }
     scenario

@@ -3,6 +3,7 @@
 use engine::Snapshot;
 use engine::event::{Decision, Event, NodeId};
 use engine::snapshot::{ClientProcess, PositionSnapshot, ProducerSnapshot};
+use engine::spelling::Spelled;
 use moves::actions::Starts;
 use player::event_filter::{KindGroup, concerns, is_notable};
 use presentation::panels::inspector::buffer;
@@ -150,7 +151,7 @@ pub(super) fn consumer(session: &Session, side: usize, snapshot: &Snapshot, name
     let (near, far) = reader.read_bytes;
     let spec = session.read(|player| starts(player, side).consumer(name, player.timeline(side).moment()));
     let configs: Vec<String> =
-        spec.iter().flat_map(|spec| &spec.configs).map(|(name, value)| format!("{name}={value}")).collect();
+        spec.iter().flat_map(Spelled::spelled_configs).map(|(name, value)| format!("{name}={value}")).collect();
     let errors = errors(session, side, &NodeId::Consumer { name: reader.name.clone() });
     let mut rows =
         vec![("state", text(state)), ("latest errors", errors), ("configs", items(&configs, "the defaults"))];

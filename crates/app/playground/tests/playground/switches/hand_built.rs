@@ -38,7 +38,7 @@ fn pages() -> [Page; 3] {
     for (at, command) in (1..).map(|step| Duration::from_millis(step * 100)).zip(steps) {
         let moment = Moment { time: Time::ZERO + at, sequence: 0 };
         given.commands.push(TimedCommand { moment, command: Rc::new(command.clone()) });
-        scripted.script.push(Scripted { at, command, only: Vec::new() });
+        scripted.script.push(Scripted::new(at, None, command));
     }
     [Opening::new(declared), given, Opening::new(scripted)].map(|opening| {
         let mut page = Page::open(opening);

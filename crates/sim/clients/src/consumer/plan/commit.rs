@@ -1,12 +1,10 @@
-//! Determines how a consumer commits, from its client library and `app.commit`, `app.offset.store` and
-//! `app.poll.ahead`.
+//! Determines how a consumer commits, from its client library and its application.
 
 use assignor::client::Library;
-use config::application::{COMMIT, OFFSET_STORE, POLL_AHEAD, POLL_AHEAD_MAX};
 use config::commit_style::CommitStyle;
-use config::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
 use protocol::error::InputError;
-use protocol::spec::ConsumerSpec;
+use protocol::limits::POLL_AHEAD_MAX;
+use protocol::spec::{CommitOrder, ConsumerSpec};
 
 use super::pipeline::invalid;
 use crate::consumer::settings::MemberConfig;
@@ -56,7 +54,7 @@ impl CommitPlan {
     ) -> Result<CommitPlan, InputError> {
         use CommitStyle::{AfterBatch, BeforeRecord, InPoll, TimerAfterBatch, TimerAfterHandOver, TimerAfterRecord};
         let stores_after = stores_after(spec, member, path)?;
-        let mut order = CommitOrder::new(spec, member, path)?;
+        let mut order = commit_order(spec, member, path)?;
         if matches!(style, AfterBatch | BeforeRecord) && !stores_after && member.auto_commit.take().is_some() {
             order = Some(if style == AfterBatch { CommitOrder::After } else { CommitOrder::Before });
         }
@@ -73,23 +71,23 @@ impl CommitPlan {
             _ => HandOver::Poll,
         };
         let has_timer = style != InPoll && member.auto_commit.is_some();
-        let poll_ahead = poll_ahead(spec, style, order, path)? as u32;
+        let poll_ahead = poll_ahead(spec, style, order, path)?;
         Ok(CommitPlan { order, committable, has_timer, hand_over, poll_ahead })
     }
 }
 
 fn stores_after(spec: &ConsumerSpec, member: &MemberConfig, path: &str) -> Result<bool, InputError> {
     let is_automatic = member.stores_offsets && spec.configs.contains_key("enable.auto.offset.store");
-    let text = match spec.configs.get(OFFSET_STORE).map(|when| when.trim()) {
-        None | Some("off") => return Ok(false),
-        _ if member.group.is_none() => "The application stores offsets, so its consumer needs a group.id.",
-        _ if is_automatic && member.library == Library::Librdkafka => {
-            "The application stores offsets, so enable.auto.offset.store must be false."
-        }
-        Some("after") => return Ok(true),
-        Some(_) => "app.offset.store must be \"after\" or \"off\".",
+    let text = if !spec.application.stores_offsets() {
+        return Ok(false);
+    } else if member.group.is_none() {
+        "The application stores offsets, so its consumer needs a group.id."
+    } else if is_automatic && member.library == Library::Librdkafka {
+        "The application stores offsets, so enable.auto.offset.store must be false."
+    } else {
+        return Ok(true);
     };
-    Err(invalid(path, OFFSET_STORE, text))
+    Err(invalid(path, "store_offsets", text))
 }
 
 /// Returns how many polled records may be queued for the application.
@@ -100,42 +98,29 @@ fn poll_ahead(
     style: CommitStyle,
     order: Option<CommitOrder>,
     path: &str,
-) -> Result<usize, InputError> {
-    let needs_thread = order == Some(CommitOrder::Before) || spec.configs.contains_key(OUTPUT_TOPIC);
-    let text = match spec.configs.get(POLL_AHEAD).map(|count| count.trim().parse()) {
+) -> Result<u32, InputError> {
+    let needs_thread = order == Some(CommitOrder::Before) || spec.application.is_pipeline();
+    let text = match spec.application.poll_ahead {
         None if style == CommitStyle::TimerAfterFetch && !needs_thread => return Ok(POLL_AHEAD_MAX),
-        None | Some(Ok(0)) => return Ok(0),
+        None | Some(0) => return Ok(0),
         _ if needs_thread => {
-            format!("Polling ahead is not simulated with {OUTPUT_TOPIC}, or with commits before processing.")
+            "Polling ahead is not simulated with an output topic, or with commits before processing.".to_owned()
         }
-        Some(Ok(count @ ..=POLL_AHEAD_MAX)) => return Ok(count),
-        Some(_) => format!("{POLL_AHEAD} must be a number of records from 0 to {POLL_AHEAD_MAX}."),
+        Some(count @ ..=POLL_AHEAD_MAX) => return Ok(count),
+        Some(_) => format!("Polling ahead is limited to {POLL_AHEAD_MAX} records."),
     };
-    Err(invalid(path, POLL_AHEAD, text))
+    Err(invalid(path, "poll_ahead", text))
 }
 
-/// When an application commits the offsets of a poll, relative to processing its records.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CommitOrder {
-    Before,
-    After,
-}
-
-impl CommitOrder {
-    fn new(spec: &ConsumerSpec, member: &MemberConfig, path: &str) -> Result<Option<Self>, InputError> {
-        let text = match spec.configs.get(COMMIT).map(|order| order.trim()) {
-            None => return Ok(None),
-            _ if member.group.is_none() => "The application commits offsets, so its consumer needs a group.id.",
-            _ if member.auto_commit.is_some() => {
-                "The application commits offsets, so enable.auto.commit must be false."
-            }
-            Some("before") if spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX) => {
-                "A transaction commits the offsets together with its output, so they cannot be committed earlier."
-            }
-            Some("before") => return Ok(Some(CommitOrder::Before)),
-            Some("after") => return Ok(Some(CommitOrder::After)),
-            Some(_) => "app.commit must be \"before\" or \"after\".",
-        };
-        Err(invalid(path, COMMIT, text))
-    }
+fn commit_order(spec: &ConsumerSpec, member: &MemberConfig, path: &str) -> Result<Option<CommitOrder>, InputError> {
+    let text = match spec.application.commit {
+        None => return Ok(None),
+        _ if member.group.is_none() => "The application commits offsets, so its consumer needs a group.id.",
+        _ if member.auto_commit.is_some() => "The application commits offsets, so enable.auto.commit must be false.",
+        Some(CommitOrder::Before) if spec.application.is_transactional() => {
+            "A transaction commits the offsets together with its output, so they cannot be committed earlier."
+        }
+        order => return Ok(order),
+    };
+    Err(invalid(path, "commit", text))
 }

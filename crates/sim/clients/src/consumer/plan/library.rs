@@ -2,7 +2,6 @@
 
 use config::definitions::libraries::{Feature, LIBRARIES, Library, Prefetch, is_partitioner_only};
 use config::input::unknown_client;
-use config::pipeline::TRANSACTIONAL_ID_PREFIX;
 use protocol::error::InputError;
 use protocol::spec::ConsumerSpec;
 
@@ -52,7 +51,7 @@ pub(super) fn check_features(
         Feature::ConsumerProtocol => settings.member.is_consumer_protocol(),
         Feature::StaticMembership => settings.member.instance.is_some(),
         Feature::ManualAssignment => !spec.assign.is_empty(),
-        Feature::Transactions => spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX),
+        Feature::Transactions => spec.application.is_transactional(),
         Feature::Assignor(assignor) => settings.member.assignors.contains(assignor),
         _ => false,
     };

@@ -97,6 +97,8 @@ fn producer(command: &Command) -> String {
         }
         Command::SetWorkload { producer, workload: Some(_) } => format!("changed the workload of {producer}"),
         Command::SetWorkload { producer, workload: None } => format!("stopped the workload of {producer}"),
+        Command::ResumeWorkload { producer } => format!("resumed the workload of {producer}"),
+        Command::DropResponse { producer } => format!("made the network drop the next response to {producer}"),
         Command::Disconnect { producer } => format!("dropped the connections of {producer}"),
         Command::InitTransactions { producer, .. } => format!("called initTransactions() on {producer}"),
         Command::BeginTransaction { producer } => format!("called beginTransaction() on {producer}"),
