@@ -371,12 +371,10 @@ impl Simulation {
         match (entry.target, &**payload) {
             (Target::Producer(number), payload)
                 if self.producers[number as usize].answer_librdkafka(payload, &mut outbox) => {}
-            (Target::Controller, payload) => {
-                self.controller.handle(view, payload, &mut outbox);
-                if let Payload::BrokerRegistration { broker, .. } = payload {
-                    self.expire_if_silent(*broker, trace);
-                }
+            (Target::Controller, Payload::BrokerRegistration { broker, is_clean }) => {
+                self.deliver_registration(view, *broker, *is_clean, trace);
             }
+            (Target::Controller, payload) => self.controller.handle(view, payload, &mut outbox),
             (Target::Broker(number), Payload::ControlledShutdownResponse) => {
                 // A response to the previous process does not stop this one.
                 if self.processes[number as usize].is_stopping {

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use broker::Broker;
-use protocol::event::{Api, Event, EventKind};
+use protocol::event::{Api, Event, EventKind, MessageView};
 use protocol::ids::{NodeId, Target};
 use protocol::message::Payload;
 use protocol::note::Note;
@@ -393,13 +393,12 @@ impl Simulation {
         self.reach(number, trace);
     }
 
-    /// Starts the session timeout of a joined broker that stopped or paused while its registration was in flight.
-    /// The scenario's own brokers are left out, because released runs must replay unchanged.
-    pub(super) fn expire_if_silent(&mut self, id: u32, trace: &mut Vec<Event>) {
-        let mut joined = self.brokers.iter().zip(&self.processes).skip(self.plan.cluster.brokers.len());
-        if joined.any(|(broker, process)| broker.id() == id && !process.reaches_controller) {
-            self.controller.contact_lost(id, self.moment.time, &mut self.runtime.open(self.moment, trace));
-        }
+    /// Passes a registration to the controller. The process may have stopped or paused since it sent the request.
+    pub(super) fn deliver_registration(&mut self, view: &MessageView, id: u32, is_clean: bool, trace: &mut Vec<Event>) {
+        let mut brokers = self.brokers.iter().zip(&self.processes);
+        let is_heartbeating = brokers.any(|(broker, process)| broker.id() == id && process.reaches_controller);
+        let mut outbox = self.runtime.open(self.moment, trace);
+        self.controller.registration(view, id, is_clean, is_heartbeating, &mut outbox);
     }
 
     /// The time of a broker's latest heartbeat.

@@ -37,7 +37,7 @@ pub const VERSION: u32 = 4;
 const FORMER_DEFAULTS_VERSION: u32 = 3;
 /// The version of the engine's behavior. Raise it whenever the same scenario and commands give a different run; a
 /// test that pins the traces of stored links says when.
-pub const ENGINE_VERSION: u32 = 5;
+pub const ENGINE_VERSION: u32 = 6;
 /// The longest link. Browsers accept longer URLs, but mail and chat programs break them.
 pub const LINK_CHARS_MAX: usize = 1024 * 1024;
 /// The limit on decompressed content, so that a small link cannot exhaust memory.

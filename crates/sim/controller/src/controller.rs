@@ -148,9 +148,6 @@ impl Controller {
         match payload {
             Payload::Admin(request) => self.administer(message, request, outbox),
             Payload::AlterPartition(request) => self.alter_partition(message, request, outbox),
-            Payload::BrokerRegistration { broker, is_clean } => {
-                self.registration(message, *broker, *is_clean, outbox);
-            }
             Payload::ControlledShutdown { broker } => self.controlled_shutdown(message, *broker, outbox),
             _ => panic!("the controller does not handle this {:?} message", message.api),
         }

@@ -199,11 +199,29 @@ fn a_link_of_an_earlier_engine_has_a_notice_only_if_a_correction_can_reach_it() 
         let shared = Shared::new(LinkScenario::Full(Box::new(scenario)));
         let has_other_library = toml.contains("librdkafka") || toml.contains("kafkajs");
         let counts =
-            [1, 2, 3, 4, ENGINE_VERSION].map(|engine| place(&Shared { engine, ..shared.clone() }).notices.len());
-        assert_eq!(counts, [count, count, count, usize::from(has_other_library), 0], "{toml}");
+            [1, 2, 3, 4, 5, ENGINE_VERSION].map(|engine| place(&Shared { engine, ..shared.clone() }).notices.len());
+        assert_eq!(counts, [count, count, count, usize::from(has_other_library), 0, 0], "{toml}");
     }
     let (head, timeline) = killed_mid_instant();
     assert_eq!(place(&Shared { engine: 2, ..save(&head, &timeline) }).notices.len(), 1);
+}
+
+#[test]
+fn a_link_of_engine_5_has_a_notice_only_if_a_broker_can_stop_while_it_registers() {
+    let notices = |last_broker: u32| {
+        let toml = format!(
+            r#"{BUSY}script = [
+                {{ at = "1 s", command = {{ do = "kill_broker", broker = 2 }} }},
+                {{ at = "20 s", command = {{ do = "start_broker", broker = 2 }} }},
+                {{ at = "20 s", command = {{ do = "pause_broker", broker = {last_broker} }} }},
+            ]"#
+        );
+        let scenario = course::scenario_from_text(&toml).expect("a valid scenario");
+        let shared = Shared::new(LinkScenario::Full(Box::new(scenario)));
+        [4, 5, ENGINE_VERSION].map(|engine| place(&Shared { engine, ..shared.clone() }).notices.len())
+    };
+    assert_eq!(notices(2), [1, 1, 0]);
+    assert_eq!(notices(3), [0, 0, 0]);
 }
 
 #[test]
@@ -217,7 +235,7 @@ fn a_link_that_cannot_replay_exactly_says_why() {
         assert!(replay.notices.len() == 1 && replay.notices[0].contains(part), "{:?}", replay.notices);
         assert_eq!(run(&replay).now(), timeline.now());
     };
-    check(|shared| shared.engine += 1, "version 6 of the simulation engine");
+    check(|shared| shared.engine += 1, "version 7 of the simulation engine");
     check(|shared| shared.settings.value_size = Some(9), "\"busy\" has changed");
     check(|shared| shared.commands[0].moment.within = Within::Entries(u64::MAX), "placed by time");
     check(|shared| shared.moment.within = Within::Entries(9_999), "no longer exists");
@@ -307,7 +325,7 @@ fn the_engine_version_changes_whenever_saved_runs_do() {
             entries.update(&timeline.now().0.to_le_bytes());
         }
     }
-    assert_eq!((ENGINE_VERSION, scenarios.finalize(), entries.finalize()), (5, 3_325_043_096, 3_492_322_960));
+    assert_eq!((ENGINE_VERSION, scenarios.finalize(), entries.finalize()), (6, 3_325_043_096, 3_492_322_960));
 }
 
 #[test]

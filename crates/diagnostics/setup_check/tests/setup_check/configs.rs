@@ -1,8 +1,8 @@
 //! Tests the table of configs, and which invalid configs prevent a client from starting.
 
-use engine::spelling::Spelled;
 use config_keys::{Configured, Key, rows};
 use engine::scenario::ConsumerSpec;
+use engine::spelling::Spelled;
 use failures::Kind::Skipped;
 use setup_check::Setup;
 

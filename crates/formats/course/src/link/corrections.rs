@@ -2,7 +2,10 @@
 //!
 //! Engine versions 2 to 4 changed four areas: non-Java libraries, share groups, the queuing of consumer requests, and
 //! the handling of delays and failures. A link is considered unaffected only if it uses none of these areas.
-//! Version 5 changed only libraries other than the current Java client.
+//! Version 5 changed only libraries other than the current Java client. Version 6 changed only brokers that stop or
+//! pause while they register.
+
+use std::collections::BTreeMap;
 
 use engine::scenario::Brokers;
 use engine::{Command, Duration, Scenario};
@@ -15,9 +18,34 @@ const JAVA: &str = "java";
 pub(super) fn engine_may_differ(shared: &Shared, scenario: &Scenario) -> bool {
     match shared.engine {
         1..=3 => may_differ_from_version_3(shared, scenario),
-        4 => shared.settings.compare.is_some() || has_other_library(shared, scenario),
+        4 => {
+            shared.settings.compare.is_some()
+                || has_other_library(shared, scenario)
+                || stops_after_start(shared, scenario)
+        }
+        5 => stops_after_start(shared, scenario),
         engine => engine != ENGINE_VERSION,
     }
+}
+
+/// Whether a broker is stopped or paused at or after a time at which it is started. Its registration may be in flight
+/// then.
+fn stops_after_start(shared: &Shared, scenario: &Scenario) -> bool {
+    let scripted = scenario.script.iter().map(|scripted| (scripted.at.0, &scripted.command));
+    let mut commands = scripted.chain(shared.commands.iter().map(|saved| (saved.moment.time.0, &*saved.command)));
+    let mut first_starts = BTreeMap::new();
+    for (time, command) in commands.clone() {
+        if let Command::StartBroker { broker } = command {
+            let first = first_starts.entry(*broker).or_insert(time);
+            *first = time.min(*first);
+        }
+    }
+    commands.any(|(time, command)| match command {
+        Command::StopBroker { broker } | Command::KillBroker { broker } | Command::PauseBroker { broker } => {
+            first_starts.get(broker).is_some_and(|start| *start <= time)
+        }
+        _ => false,
+    })
 }
 
 /// Whether any producer or consumer uses a library other than the current Java client.

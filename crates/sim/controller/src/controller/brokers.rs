@@ -147,26 +147,42 @@ impl Controller {
         self.fence(broker, outbox);
         if let Some((message, is_clean)) = waiting {
             self.register(&message, broker, is_clean, outbox);
+            self.first_heartbeat(broker, outbox);
         }
     }
 
     /// Handles a broker registration, which is deferred while the broker's previous session is still active.
     ///
+    /// A broker is registered as fenced (`RegisterBrokerRecord`), and only a heartbeat unfences it. A process that sends
+    /// none after its request therefore stays fenced, and does not try again if it is rejected.
+    ///
     /// Simplified: a restarted broker registers as soon as its previous session expires. Kafka rejects it with
     /// DUPLICATE_BROKER_REGISTRATION until then, so it can return up to one retry backoff later.
-    pub(super) fn registration(&mut self, message: &MessageView, broker: u32, is_clean: bool, outbox: &mut Outbox) {
+    pub fn registration(
+        &mut self,
+        message: &MessageView,
+        broker: u32,
+        is_clean: bool,
+        is_heartbeating: bool,
+        outbox: &mut Outbox,
+    ) {
         let is_active = self.is_active(broker);
         let session = self.session(broker);
         if is_active && !session.is_heartbeating {
-            session.waiting = Some((Rc::new(message.clone()), is_clean));
+            session.waiting = is_heartbeating.then(|| (Rc::new(message.clone()), is_clean));
         } else {
             self.register(message, broker, is_clean, outbox);
+            if is_heartbeating {
+                self.first_heartbeat(broker, outbox);
+            }
         }
+        self.publish(outbox);
     }
 
+    /// Registers a broker as fenced and without a session.
     fn register(&mut self, message: &MessageView, broker: u32, is_clean: bool, outbox: &mut Outbox) {
         let session = self.session(broker);
-        session.is_heartbeating = true;
+        session.is_heartbeating = false;
         session.generation += 1;
         session.waiting = None;
         self.fence(broker, outbox);
@@ -182,6 +198,10 @@ impl Controller {
         let target = outbox.broker_target(broker);
         let payload = Payload::BrokerRegistrationResponse { broker_epoch: epoch };
         outbox.send(OutgoingMessage::response(message, target, payload, message.is_notable));
+    }
+
+    fn first_heartbeat(&mut self, broker: u32, outbox: &mut Outbox) {
+        self.session(broker).is_heartbeating = true;
         self.unfence(broker, outbox);
     }
 

@@ -110,7 +110,12 @@ impl Harness {
             end: None,
             markers: Vec::new(),
         };
-        self.act(|controller, outbox| controller.handle(&view, &payload, outbox));
+        self.act(|controller, outbox| match payload {
+            Payload::BrokerRegistration { broker, is_clean } => {
+                controller.registration(&view, broker, is_clean, true, outbox)
+            }
+            _ => controller.handle(&view, &payload, outbox),
+        });
         let mut response = String::new();
         let mut timers = Vec::new();
         while let Some(entry) = self.runtime.queue.pop() {

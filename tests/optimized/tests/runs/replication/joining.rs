@@ -70,6 +70,26 @@ fn it_is_fenced_if_it_fails_while_registering() {
 }
 
 #[test]
+fn a_restarted_broker_that_fails_while_registering_is_never_unfenced() {
+    let faults = [("kill_broker", "start_broker"), ("stop_broker", "start_broker"), ("pause_broker", "resume_broker")];
+    for (fault, repair) in faults {
+        let mut run = Run::new("[network]\ndelay = '5 ms'");
+        let is_fenced = |run: &Run| run.0.snapshot(0).brokers[1].is_fenced;
+        run.broker("kill_broker", 2);
+        run.pass(20_000);
+        run.broker("start_broker", 2);
+        run.broker(fault, 2);
+        for millis in [10, 1_000, 20_000] {
+            run.pass(millis);
+            assert!(is_fenced(&run), "{fault}, {millis} ms");
+        }
+        run.broker(repair, 2);
+        run.pass(1_000);
+        assert!(!is_fenced(&run), "{repair}");
+    }
+}
+
+#[test]
 fn a_full_cluster_refuses_it() {
     let mut run = Run::on("brokers = 63", "");
     let accepted = [u32::MAX, 0, 64].map(|broker| run.0.act(Command::StartBroker { broker }).is_ok());
