@@ -11,7 +11,6 @@ use protocol::time::Time;
 
 /// The clients and the timers of a simulation at one moment.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Inspection {
     /// The latest instance of each consumer, and then of each share consumer, in the order of the snapshot.
     pub consumers: Vec<ConsumerInspection>,
@@ -26,7 +25,6 @@ pub struct Inspection {
 
 /// A member of a group, as its coordinator knows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Member {
     /// The member id.
     pub id: Name,
@@ -38,7 +36,6 @@ pub struct Member {
 
 /// A running timer that somebody waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Timer {
     /// What happens when it expires.
     pub kind: TimerKind,
@@ -54,7 +51,6 @@ pub struct Timer {
 
 /// What happens when a [`Timer`] expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TimerKind {
     /// A consumer exceeds `max.poll.interval.ms`.
     PollInterval,
@@ -84,7 +80,6 @@ pub enum TimerKind {
 
 /// What a [`Timer`] belongs to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Owner {
     /// A consumer or a share consumer, by name.
     Consumer(Name),

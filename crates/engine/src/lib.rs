@@ -5,10 +5,10 @@
 #![warn(missing_docs)]
 
 mod checks;
+pub mod downtime;
 pub mod inspection;
 mod plan;
 pub mod simulation;
-pub mod standstill;
 pub mod timeline;
 
 pub use config::internal_topics::{brokers_needed, replication_config};

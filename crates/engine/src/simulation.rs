@@ -6,7 +6,6 @@ mod act;
 mod client_processes;
 mod configs;
 mod drain;
-#[doc(hidden)]
 pub mod evidence;
 mod inspect;
 mod joining;
@@ -30,7 +29,7 @@ use broker::{Broker, Preloads};
 use controller::Controller;
 use protocol::command::Outcome;
 use protocol::error::InputError;
-use protocol::event::{Event, EventKind, MessageView, WarningReason};
+use protocol::event::{Event, EventKind, MessageView};
 use protocol::ids::{Moment, Name, Target, TopicPartition};
 use protocol::limits;
 use protocol::message::Payload;
@@ -277,15 +276,8 @@ impl Simulation {
     }
 
     /// Stops updating [`Simulation::trace_hash`], which saves a little time in a run whose hash nobody reads.
-    #[doc(hidden)]
     pub fn stop_trace_hash(&mut self) {
         self.runtime.digest.stop();
-    }
-
-    /// The reason for a warning in this run. `None` if the event is not a warning or has not happened yet.
-    pub fn warning_reason(&self, event: &Event) -> Option<WarningReason> {
-        let is_past_warning = matches!(event.kind, EventKind::Warned { .. }) && event.index < self.runtime.events;
-        if is_past_warning { self.runtime.warnings.reason(event.index) } else { None }
     }
 
     #[inline]

@@ -20,7 +20,7 @@ use std::rc::Rc;
 use config::view::{ConfigEntry, ConfigsOf};
 use protocol::command::{Command, Outcome};
 use protocol::error::InputError;
-use protocol::event::{Event, WarningReason};
+use protocol::event::Event;
 use protocol::ids::{Moment, Name};
 use protocol::limits::{COMMANDS_MAX, SILENT_ENTRIES_MAX, TIME_MAX};
 use protocol::message::MessageDetails;
@@ -267,11 +267,6 @@ impl<O: Observer> Timeline<O> {
     /// A digest of everything that has happened up to this moment.
     pub fn trace_hash(&self) -> u64 {
         self.simulation.trace_hash()
-    }
-
-    /// The reason for a warning on this branch; see [`Simulation::warning_reason`].
-    pub fn warning_reason(&self, event: &Event) -> Option<WarningReason> {
-        self.simulation.warning_reason(event)
     }
 
     /// A counter that changes whenever the observable state may have changed.

@@ -12,11 +12,11 @@ mod watch;
 
 use std::collections::BTreeMap;
 
+use engine::downtime::DowntimeTracker;
 use engine::event::Api;
 use engine::rng::Stream;
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::ClientProcess;
-use engine::standstill::DowntimeTracker;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, NodeId, Scenario, Simulation, Timeline};
 
@@ -36,7 +36,7 @@ struct Run {
     simulation: Simulation,
     trace: Vec<Event>,
     watch: Watch,
-    standstill: DowntimeTracker,
+    downtime: DowntimeTracker,
     plans: Vec<Plan>,
     scenario: Scenario,
     /// Every accepted command, with its moment.
@@ -55,7 +55,7 @@ impl Run {
             simulation: Simulation::new(&scenario).map_err(|error| error.to_string())?,
             trace: Vec::new(),
             watch: Watch::new(has_resets),
-            standstill: DowntimeTracker::new(&scenario),
+            downtime: DowntimeTracker::new(&scenario),
             plans,
             scenario,
             commands: Vec::new(),
@@ -121,7 +121,7 @@ impl Run {
     fn check_events(&mut self) -> Result<(), String> {
         crate::trace::print(&self.trace);
         for event in self.trace.drain(..) {
-            self.standstill.take(&event);
+            self.downtime.take(&event);
             self.watch.take(&event).map_err(|broken| format!("at {}: {broken}", event.moment.time))?;
         }
         Ok(())

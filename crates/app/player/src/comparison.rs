@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use engine::downtime::DowntimeTracker;
 use engine::event::Name;
 use engine::snapshot::TopicSnapshot;
-use engine::standstill::DowntimeTracker;
 use engine::{Snapshot, Time};
 use messages::{grouped, tr, trn};
 use views::moved::Keys;

@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use engine::event::WarningReason;
-use engine::standstill::DowntimeTracker;
+use engine::downtime::DowntimeTracker;
 use engine::{Duration, Event, EventKind, KafkaError, Moment, Scenario, Snapshot, Time, Timeline};
 use moves::actions::Starts;
 use moves::actions::with_share_members;
@@ -43,8 +42,6 @@ pub struct LookAhead {
     bookmarks: Bookmarks,
     lookups: views::Lookups,
     events: Rc<Vec<Event>>,
-    /// By event index. `timeline` follows the playhead, so it does not know the reasons for later warnings.
-    warnings: Vec<(u64, WarningReason)>,
     last: Rc<Snapshot>,
     ownership: DowntimeTracker,
     pub keys: KeyStyles,
@@ -112,11 +109,6 @@ impl views::Archive for LookAhead {
     fn source(&self) -> (&Timeline<RunStats>, &views::Lookups) {
         (&self.timeline, &self.lookups)
     }
-
-    fn warning_reason(&self, event: &Event) -> Option<WarningReason> {
-        let place = self.warnings.binary_search_by_key(&event.index, |(index, _)| *index).ok()?;
-        Some(self.warnings[place].1)
-    }
 }
 
 impl LookAhead {
@@ -159,10 +151,8 @@ impl LookAhead {
             }
         }
 
-        // Look up the reasons for warnings now, before the timeline goes back to the playhead.
         pause().await;
-        let warnings = events.iter().filter_map(|event| Some((event.index, timeline.warning_reason(event)?))).collect();
-        LookAhead { bookmarks, events: Rc::new(events), warnings, first, ..LookAhead::at_end(timeline, is_cut) }
+        LookAhead { bookmarks, events: Rc::new(events), first, ..LookAhead::at_end(timeline, is_cut) }
     }
 
     /// The same for a sampled view, which needs no events. A rehearsed run is not cut.
@@ -192,7 +182,6 @@ impl LookAhead {
             lookups: views::Lookups::default(),
             bookmarks: Bookmarks::default(),
             events: Rc::default(),
-            warnings: Vec::new(),
             samples: Rc::default(),
             first: Time::ZERO,
             cut: is_cut.then(|| timeline.moment()),

@@ -12,7 +12,6 @@ use crate::simulation::Simulation;
 
 /// A saved state of a timeline. The bookmark is valid for that timeline and its clones until their list of commands
 /// changes.
-#[doc(hidden)]
 #[derive(Debug)]
 pub struct Bookmark<O> {
     simulation: Simulation,
@@ -41,7 +40,6 @@ pub(super) fn leads_to(from: Moment, target: Moment) -> bool {
 
 impl<O: Observer> Timeline<O> {
     /// Creates a bookmark at the current moment.
-    #[doc(hidden)]
     pub fn bookmark(&self) -> Bookmark<O> {
         Bookmark {
             simulation: self.simulation.clone(),
@@ -55,7 +53,6 @@ impl<O: Observer> Timeline<O> {
 
     /// Restores the bookmark if it is the closest starting point for reaching `target`. The other possible starting
     /// points are the current moment and the checkpoints.
-    #[doc(hidden)]
     pub fn approach_by(&mut self, bookmark: &Bookmark<O>, target: Moment) {
         let is_in_chunk = self.checkpoints.at_or_before(target).moment().sequence == bookmark.chunk_start;
         let is_nearer = !leads_to(self.moment(), target) || self.moment().sequence < bookmark.moment().sequence;

@@ -193,7 +193,6 @@ impl<O: Observer> Timeline<O> {
     }
 
     /// Goes forward over the chunks whose events are kept, within both the time and the sequence of `limit`.
-    #[doc(hidden)]
     pub fn skip_toward(&mut self, limit: Moment) {
         let chunks = self.checkpoints.list[self.present_chunk()..].windows(2);
         let skipped = chunks.take_while(|ends| {

@@ -11,7 +11,7 @@ impl<O: Observer> Timeline<O> {
         self.simulation.log_view(broker, topic, partition)
     }
 
-    /// What snapshots leave out. Not a stable API.
+    /// What snapshots leave out.
     pub fn evidence(&self) -> Evidence<'_> {
         Evidence(&self.simulation)
     }

@@ -1,4 +1,4 @@
-//! Runs a part of the past again on a copy, for a caller that needs more than the events. Not a stable API.
+//! Runs a part of the past again on a copy, for a caller that needs more than the events.
 
 use protocol::event::Event;
 
@@ -6,7 +6,6 @@ use super::{Observer, TimedCommand, Timeline};
 use crate::simulation::Simulation;
 
 /// The entries from one checkpoint to the next, or from the last one to the present.
-#[doc(hidden)]
 pub struct Stretch<'a, O> {
     pub start: &'a Simulation,
     pub end: &'a Simulation,
@@ -17,7 +16,6 @@ pub struct Stretch<'a, O> {
 }
 
 /// A copy of the simulation on its way through a [`Stretch`].
-#[doc(hidden)]
 pub struct Replay<'a> {
     simulation: Simulation,
     events: Vec<Event>,
@@ -27,7 +25,6 @@ pub struct Replay<'a> {
 
 impl<O: Observer> Timeline<O> {
     /// The past up to the present moment, oldest first.
-    #[doc(hidden)]
     pub fn stretches(&self) -> Vec<Stretch<'_, O>> {
         let checkpoints = &self.checkpoints.list[..=self.present_chunk()];
         let ends = checkpoints[1..].iter().map(|next| (&next.simulation, &next.observer));

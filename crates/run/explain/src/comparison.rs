@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use engine::Time;
+use engine::downtime::{DowntimeTracker, OwnershipSpan};
 use engine::event::{Name, TopicPartition};
-use engine::standstill::{DowntimeTracker, OwnershipSpan};
 
 pub use crate::split_keys::comparison::{Keys, MovedKey};
 

@@ -102,7 +102,7 @@ impl<'a> Present<'a> {
     }
 
     fn of_consumer(&self, consumer: &ConsumerInspection, members: &[&ConsumerInspection]) -> String {
-        if let Some(reason) = self.standstill(consumer).or_else(|| self.of_log(Some(consumer))) {
+        if let Some(reason) = self.obstacle(consumer).or_else(|| self.of_log(Some(consumer))) {
             return reason;
         }
         let client = &consumer.name;
@@ -119,7 +119,7 @@ impl<'a> Present<'a> {
     }
 
     /// Why a consumer reads nothing from the partition, whatever is in it.
-    fn standstill(&self, consumer: &ConsumerInspection) -> Option<String> {
+    fn obstacle(&self, consumer: &ConsumerInspection) -> Option<String> {
         let client = &consumer.name;
         let membership = self.snapshot.consumer(client).and_then(|own| own.membership.as_ref());
         let is_paused = membership.is_some_and(|membership| membership.paused.contains(&self.target.partition));

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use audit::Audit;
+use engine::downtime::DowntimeTracker;
 use engine::simulation::evidence::Evidence;
-use engine::standstill::DowntimeTracker;
 use engine::{Event, EventKind, Moment, Observer, Simulation, Time};
 
 use crate::disruptions;

@@ -118,7 +118,7 @@ impl ShareCoordinator {
         let written = records::record(InternalRecord::Share(record), replicas.next_writer(now, cx));
         let ticket = replicas.next_ticket();
         let log = state_partition(number);
-        match replicas.append_internal(&log, vec![written], None, None, ticket, &mut NoListener, cx, outbox) {
+        match replicas.append_internal(&log, vec![written], None, ticket, &mut NoListener, cx, outbox) {
             Ok(_) => {
                 if let Some(state) = step.state.filter(|_| step.is_by_leader) {
                     outbox.emit(EventKind::Share(ShareEvent::ShareStateWritten {

@@ -5,7 +5,6 @@ use protocol::time::{Duration, Time};
 
 /// The state of a consumer or a share consumer. If several apply, it is the one that is listed first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ConsumerState {
     /// Its process was killed.
     Crashed,
@@ -44,7 +43,6 @@ impl ConsumerState {
 
 /// When a consumer commits its offsets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CommitTiming {
     /// Auto-commit, inside `poll`.
     InPoll,
@@ -60,7 +58,6 @@ pub enum CommitTiming {
 
 /// A `max.poll.interval.ms` that the application is going to exceed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PollDeadline {
     /// When the application left `poll`.
     pub since: Time,
@@ -73,7 +70,6 @@ pub struct PollDeadline {
 
 /// The latest instance of a consumer or a share consumer.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ConsumerInspection {
     /// The consumer's name.
     pub name: Name,
@@ -135,7 +131,6 @@ pub struct Cursor<'a> {
 
 /// The state of a producer. If several apply, it is the one that is listed first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ProducerCondition {
     /// Its process was killed.
     Crashed,
@@ -149,7 +144,6 @@ pub enum ProducerCondition {
 
 /// One instance of a producer, with the configs that decide what can happen to its records.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ProducerInspection {
     /// The producer's name.
     pub name: Name,

@@ -2,7 +2,6 @@
 
 /// How a library commits when auto-commit is enabled. `Timer` styles commit periodically in the background.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CommitStyle {
     /// After the auto-commit interval has passed, `poll` commits the records that earlier polls returned.
     InPoll,

@@ -3,7 +3,6 @@
 //! Follows `DefaultRecord.sizeInBytes` and `DefaultRecordBatch.RECORD_BATCH_OVERHEAD` of Kafka 4.3.1. The producer
 //! estimates compressed sizes.
 
-mod commit_epochs;
 mod records;
 
 use std::rc::Rc;
@@ -13,7 +12,6 @@ use crate::ids::{Moment, Name, TopicPartition};
 use crate::record::Record;
 use crate::transaction::MarkerKind;
 
-pub use commit_epochs::CommitEpochs;
 pub use records::{Records, Templates};
 
 /// Bytes of a batch header.
@@ -43,8 +41,6 @@ pub struct Batch {
     /// Kept by compaction even when the last record is gone.
     pub last_offset: u64,
     pub leader_epoch: u32,
-    /// Only set in `__consumer_offsets`.
-    pub commit_epochs: Option<Rc<CommitEpochs>>,
     pub stamp: Option<ProducerStamp>,
     pub is_transactional: bool,
     /// Set for a control batch, whose single record is stored without a key or value.

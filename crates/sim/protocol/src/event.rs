@@ -399,6 +399,7 @@ pub enum EventKind {
     /// A client logged a warning.
     Warned {
         client: NodeId,
+        reason: WarningReason,
         /// The text, as the library prints it.
         text: Name,
     },

@@ -172,7 +172,7 @@ impl Digest {
                 (consumer, partition, before, position, error).hash(self);
             }
             EventKind::ConsumerFailed { consumer, error } => (consumer, error).hash(self),
-            EventKind::Warned { client, .. } => client.hash(self),
+            EventKind::Warned { client, reason, .. } => (client, reason).hash(self),
         }
     }
 
@@ -242,7 +242,11 @@ mod tests {
         let events = |text: &str| {
             let error = || Box::new(KafkaError::new("_FATAL", "", text).caused_by(KafkaError::new("_STATE", "", text)));
             [
-                EventKind::Warned { client: NodeId::Controller, text: text.into() },
+                EventKind::Warned {
+                    client: NodeId::Controller,
+                    reason: protocol::event::WarningReason::Config,
+                    text: text.into(),
+                },
                 EventKind::SendFailed { producer: "p".into(), records: [].into(), error: error() },
                 EventKind::ConsumerFailed { consumer: "A".into(), error: error() },
                 EventKind::Group(GroupEvent::PollFailed { consumer: "A".into(), error: error(), is_librdkafka: true }),

@@ -9,4 +9,3 @@ pub mod queue;
 pub mod rng;
 pub mod sockets;
 pub mod transport;
-mod warnings;

@@ -23,7 +23,6 @@ use crate::processed::Processed;
 use crate::queue::{Body, Queue, Timer};
 use crate::sockets::{Channel, ConnectionId, Sockets};
 use crate::transport::{CONNECTION_TIMEOUT, Transport};
-use crate::warnings::Warnings;
 use protocol::ids::TopicPartition;
 
 /// The delay for each further entry in a chain that has reached [`CHAIN_MAX`].
@@ -37,7 +36,6 @@ const CHAIN_PAUSE: Duration = Duration::from_millis(1);
 pub struct Runtime {
     pub queue: Queue,
     pub digest: Digest,
-    pub warnings: Warnings,
     pub events: u64,
     pub messages: u64,
     /// The index of the event that led to the entry or command being handled.
@@ -177,11 +175,9 @@ impl Outbox<'_> {
         self.cause = Some(self.emit(kind));
     }
 
-    /// Emits a `Warned` event, records its reason, and returns its index. Every warning must go through here.
+    /// Emits a `Warned` event and returns its index.
     pub fn warn(&mut self, client: NodeId, reason: WarningReason, text: &str) -> u64 {
-        let index = self.emit(EventKind::Warned { client, text: text.into() });
-        self.runtime.warnings.push(index, reason);
-        index
+        self.emit(EventKind::Warned { client, reason, text: text.into() })
     }
 
     /// Tells the audit something that no event says.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
-use engine::event::{MessageView, WarningReason};
+use engine::event::MessageView;
 use engine::{Event, EventKind, MessageDetails, Timeline};
 use run_stats::RunStats;
 
@@ -21,8 +21,6 @@ const SEARCHED_MAX: u64 = 50_000;
 pub trait Archive {
     /// The run, and what has been looked up in it so far.
     fn source(&self) -> (&Timeline<RunStats>, &Lookups);
-    /// The reason for a `Warned` event. This needs no replay.
-    fn warning_reason(&self, event: &Event) -> Option<WarningReason>;
 }
 
 // Not a supertrait, for the same reason as with `Disks`.

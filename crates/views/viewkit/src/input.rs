@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use audit::Audit;
-use engine::standstill::DowntimeTracker;
+use engine::downtime::DowntimeTracker;
 use engine::{Event, KafkaError, Scenario, Snapshot, Time};
 use explain::Scope;
 use messages::{Language, tr};

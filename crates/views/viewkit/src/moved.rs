@@ -16,7 +16,7 @@ mod strip;
 
 use std::rc::Rc;
 
-use engine::standstill::DowntimeTracker;
+use engine::downtime::DowntimeTracker;
 use engine::{Scenario, Snapshot};
 pub use explain::comparison::{Keys, MovedKey, MovedPartition, Owners};
 use picture::Picture;

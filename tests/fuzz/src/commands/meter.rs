@@ -1,9 +1,9 @@
 //! Counts the work of a run, and panics when there is more than its records explain.
 
 use audit::Audit;
+use engine::downtime::DowntimeTracker;
 use engine::event::Api;
 use engine::share::ShareEvent;
-use engine::standstill::DowntimeTracker;
 use engine::{Event, EventKind, Moment, Observer, Simulation, Time};
 
 /// Entries and events in one simulated second, besides those that records cause. A client that retries every

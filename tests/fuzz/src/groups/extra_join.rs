@@ -46,7 +46,7 @@ fn join(run: &mut Run, group: &str, protocol: RebalanceProtocol, spec: ConsumerS
         return Ok(());
     }
     let owned: usize = settled::members(&before, group).iter().map(|member| member.membership.owned.len()).sum();
-    run.standstill.restart(run.simulation.now());
+    run.downtime.restart(run.simulation.now());
     let removed = run.watch.removed();
     let slow = if protocol == RebalanceProtocol::Consumer { slow_member(run, &before, group) } else { None };
     run.act(Command::Consumer(spec));
@@ -76,7 +76,7 @@ fn join(run: &mut Run, group: &str, protocol: RebalanceProtocol, spec: ConsumerS
     if !settled::members(&before, group).iter().all(|member| member.membership.owned.iter().all(exists)) {
         return Ok(());
     }
-    let paused = run.standstill.of(group, run.simulation.now());
+    let paused = run.downtime.of(group, run.simulation.now());
     let is_right = match protocol {
         RebalanceProtocol::Eager => paused.stopped as usize == owned,
         // The sticky assignor may assign a partition back to the member that revoked it in the previous round.

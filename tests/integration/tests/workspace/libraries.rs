@@ -142,7 +142,6 @@ fn topic_lookup(library: &Library) -> &'static str {
         TopicLookup::NewTopic => "only that topic",
         TopicLookup::AllUsedTopics => "all topics in use",
         TopicLookup::Cached => "none, if the last refresh of the whole cluster included it",
-        other => panic!("{other:?} has no description"),
     }
 }
 
@@ -152,7 +151,6 @@ fn stray_send(library: &Library) -> &'static str {
         StraySend::FailsButStays => "fails, but the next transaction can commit the record",
         StraySend::Fails => "fails",
         StraySend::Written => "is written without a transaction",
-        other => panic!("{other:?} has no description"),
     }
 }
 
@@ -170,7 +168,6 @@ fn removed_partition(library: &Library) -> &'static str {
         RemovedPartition::Wait => "expires",
         RemovedPartition::Fail => "fails",
         RemovedPartition::Repartition => "is partitioned again",
-        other => panic!("{other:?} has no description"),
     }
 }
 
@@ -183,7 +180,6 @@ fn assignor_variant(library: &Library) -> &'static str {
         AssignorVariant::LastRuns => "can leave out members if static and dynamic members are mixed",
         AssignorVariant::Proportional => "range favors later members; round-robin restarts for each topic",
         AssignorVariant::LeaderTopics => "assigns only the leader's topics, to all members",
-        other => panic!("{other:?} has no description"),
     }
 }
 
@@ -192,7 +188,6 @@ fn missing_topic(library: &Library) -> &'static str {
         MissingTopic::Wait => "waits for it",
         MissingTopic::Fail => "fails",
         MissingTopic::AssignNothing => "reads nothing until a rebalance",
-        other => panic!("{other:?} has no description"),
     }
 }
 
@@ -203,7 +198,6 @@ fn new_partitions(library: &Library) -> String {
         NewPartitions::AtRefresh => format!("every {interval} ms"),
         NewPartitions::AtRefreshOrRebalance => format!("every {interval} ms, and at a rebalance"),
         NewPartitions::AtRebalance => "only at a rebalance".to_owned(),
-        other => panic!("{other:?} has no description"),
     }
 }
 
@@ -213,7 +207,6 @@ fn prefetch(library: &Library) -> String {
         Prefetch::OneResponse => return "one response per broker".to_owned(),
         Prefetch::Records(count) => count.to_string(),
         Prefetch::Configured => library.consumer_default("queued.min.messages").expect("it has the config"),
-        other => panic!("{other:?} has no description"),
     };
     format!("up to {count} records")
 }

@@ -2,9 +2,9 @@
 //!
 //! The sequences follow recordings of Kafka 4.3.1. Individual rules have unit tests in their own crates.
 
+use engine::downtime::DowntimeTracker;
 use engine::event::{EventKind, TopicPartition};
 use engine::group::{Callback, GroupEvent};
-use engine::standstill::DowntimeTracker;
 use engine::{Scenario, Simulation, Time};
 
 fn scenario(assignor: &str, script: &str, members: &[(&str, &str)]) -> Scenario {
@@ -136,12 +136,12 @@ fn unsubscribed_partitions_have_no_downtime() {
         );
         let scenario: Scenario = inputs::scenario_from_toml(&text).unwrap();
         let mut simulation = Simulation::new(&scenario).unwrap();
-        let mut standstill = DowntimeTracker::new(&scenario);
+        let mut downtime = DowntimeTracker::new(&scenario);
         let mut run = |until: u64| {
             let mut trace = Vec::new();
             simulation.run_until(Time::from_millis(until), &mut trace);
-            trace.iter().for_each(|event| standstill.take(event));
-            (standstill.partition_count("g"), standstill.of("g", Time::from_millis(until)))
+            trace.iter().for_each(|event| downtime.take(event));
+            (downtime.partition_count("g"), downtime.of("g", Time::from_millis(until)))
         };
         let (read, before) = run(19_000);
         assert_eq!((read, before.now), (4, 0), "{kept}");

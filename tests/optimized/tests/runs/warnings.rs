@@ -1,11 +1,19 @@
 //! Warnings have a typed reason, whichever library words them.
 
-use engine::event::WarningReason::{Config, PollTimeout};
+use engine::event::WarningReason::{self, Config, PollTimeout};
+use engine::{Event, EventKind};
 
-use crate::replication::run::{Run, at};
+use crate::replication::run::Run;
+
+fn reason(event: &Event) -> Option<WarningReason> {
+    match event.kind {
+        EventKind::Warned { reason, .. } => Some(reason),
+        _ => None,
+    }
+}
 
 #[test]
-fn reasons_follow_the_timeline() {
+fn a_poll_timeout_and_an_unknown_config_have_their_own_reasons() {
     for client in ["java", "librdkafka"] {
         let configs = r#"{ "group.id" = "g", "max.poll.interval.ms" = "10000", "session.timeout.ms" = "10000" }"#;
         let consumer = format!("name = 'c'\nclient = '{client}'\nsubscribe = ['p']\nconfigs = {configs}");
@@ -15,19 +23,8 @@ fn reasons_follow_the_timeline() {
         run.until(30_000);
         run.act(r#"{ "do": "producer", "name": "P", "configs": { "no.such.config": "1" } }"#);
         let warnings = run.events("warned");
-        let cases = [
-            (30_000, [Some(PollTimeout), Some(Config)]),
-            (5_000, [None, None]),
-            (29_000, [Some(PollTimeout), None]),
-            (31_000, [Some(PollTimeout), Some(Config)]),
-        ];
-        for (millis, expected) in cases {
-            run.0.seek(at(millis));
-            let reasons: Vec<_> = warnings.iter().map(|event| run.0.warning_reason(event)).collect();
-            assert_eq!(reasons, expected, "{client} at {millis} ms: {warnings:?}");
-        }
-        let other = run.events("producer_started").remove(0);
-        assert_eq!(run.0.warning_reason(&other), None);
+        let reasons: Vec<_> = warnings.iter().map(reason).collect();
+        assert_eq!(reasons, [Some(PollTimeout), Some(Config)], "{client}: {warnings:?}");
     }
 }
 
@@ -57,6 +54,6 @@ fn an_ignored_feature_or_broker_config_is_reported_once_without_its_value() {
             event.description().ends_with(&format!("The {subject} is not simulated, so it has no effect.")),
             "{event:?}"
         );
-        assert_eq!(run.0.warning_reason(event), Some(Config));
+        assert_eq!(reason(event), Some(Config));
     }
 }

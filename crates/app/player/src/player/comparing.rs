@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use audit::Harm;
-use engine::standstill::DowntimeTracker;
+use engine::downtime::DowntimeTracker;
 use engine::{Time, Timeline};
 use run_stats::RunStats;
 use views::moved::{self, Change, Keys, Placements};

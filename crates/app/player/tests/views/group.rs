@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use course::Recording;
-use engine::standstill::{DowntimeTracker, Stood};
+use engine::downtime::{DowntimeTracker, Stood};
 use engine::{Duration, Scenario, Time};
 use picture::{Action, ControlKind, Item, Picture, Point, Segment, Shape, Size, Tone, check};
 use player::{FORMATS, Player};
@@ -59,9 +59,9 @@ pub fn crowd(members: usize, partitions: usize) -> Scenario {
 
 /// What the engine counts for a group, from the start of a run to its end.
 pub fn stood(scenario: &Scenario, run: &Recording, group: &str) -> Stood {
-    let mut standstill = DowntimeTracker::new(scenario);
-    run.events().iter().for_each(|event| standstill.take(event));
-    standstill.of(group, run.run().now())
+    let mut downtime = DowntimeTracker::new(scenario);
+    run.events().iter().for_each(|event| downtime.take(event));
+    downtime.of(group, run.run().now())
 }
 
 fn choose(player: &mut Player, id: &str, label: &str) {

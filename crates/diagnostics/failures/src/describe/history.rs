@@ -238,8 +238,8 @@ impl History {
             EventKind::MessageSent { message } if message.api == Api::OffsetCommit && is_consumer(&message.from) => {
                 Some(Fact::CommitSent)
             }
-            EventKind::Warned { client, .. } if is_consumer(client) => {
-                (run.simulation.warning_reason(event) == Some(WarningReason::PollTimeout)).then_some(Fact::PollTimedOut)
+            EventKind::Warned { client, reason: WarningReason::PollTimeout, .. } if is_consumer(client) => {
+                Some(Fact::PollTimedOut)
             }
             _ => None,
         }

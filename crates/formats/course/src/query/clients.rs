@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use engine::downtime::{DowntimeTracker, Stood};
 use engine::group::GroupEvent;
-use engine::standstill::{DowntimeTracker, Stood};
 use engine::transaction::TransactionEvent;
 use engine::{Command, Duration, EventKind, KafkaError, NodeId, Time};
 

@@ -90,9 +90,13 @@ impl GroupCoordinator {
         let mut records = Vec::new();
         for (partition, offset) in known {
             let writer = replicas.next_writer(outbox.now(), cx);
-            let content =
-                OffsetRecord { group: Rc::clone(&request.group), partition: partition.clone(), offset: *offset };
-            records.push(record(InternalRecord::Offset(content), &Default::default(), writer));
+            let content = OffsetRecord {
+                group: Rc::clone(&request.group),
+                partition: partition.clone(),
+                offset: *offset,
+                leader_epoch: None,
+            };
+            records.push(record(InternalRecord::Offset(content), writer));
         }
         let stamp = ProducerStamp {
             producer_id: request.identity.producer_id,
@@ -102,7 +106,7 @@ impl GroupCoordinator {
         let ticket = replicas.next_ticket();
         let deadline = outbox.now() + COMMIT_TIMEOUT;
         let log = offsets_partition(number);
-        let appended = replicas.append_internal(&log, records, Some((stamp, guard)), None, ticket, self, cx, outbox);
+        let appended = replicas.append_internal(&log, records, Some((stamp, guard)), ticket, self, cx, outbox);
         let what = Appending::Offsets { requester, request };
         self.appends.insert(ticket, Append { partition: number, what });
         replicas.track_append(ticket, log, deadline, appended.err(), cx, outbox);

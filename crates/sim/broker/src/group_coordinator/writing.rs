@@ -8,7 +8,6 @@ use coordinator::groups::effects::{Effects, LeaderAssignment, Reply};
 use coordinator::groups::responses::{failed, refused};
 use coordinator::groups::{classic, records};
 use coordinator::requester::Requester;
-use protocol::batch::CommitEpochs;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
@@ -51,7 +50,7 @@ impl GroupCoordinator {
         cx: &Context,
         outbox: &mut Outbox,
     ) -> bool {
-        let Effects { records, leader_epochs, events, replies, at_once, assignment, .. } = effects;
+        let Effects { records, events, replies, at_once, assignment, .. } = effects;
         if records.is_empty() {
             emit_all(events, outbox);
             at_once.into_iter().for_each(|reply| send_reply(reply, outbox));
@@ -62,14 +61,13 @@ impl GroupCoordinator {
             return true;
         }
         let now = outbox.now();
-        let commit_epochs = CommitEpochs::new(&records, &leader_epochs);
         let mut written = Vec::with_capacity(records.len());
         for record in records {
-            written.push(records::record(record, &leader_epochs, replicas.next_writer(now, cx)));
+            written.push(records::record(record, replicas.next_writer(now, cx)));
         }
         let ticket = replicas.next_ticket();
         let log = offsets_partition(partition);
-        let appended = replicas.append_internal(&log, written, None, commit_epochs, ticket, self, cx, outbox);
+        let appended = replicas.append_internal(&log, written, None, ticket, self, cx, outbox);
         match appended {
             Ok(_) => {
                 emit_all(events, outbox);

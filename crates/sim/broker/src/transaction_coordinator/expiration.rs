@@ -140,7 +140,7 @@ impl TransactionCoordinator {
         let ticket = replicas.next_ticket();
         let deadline = now + cx.config.request_timeout;
         let log = state_partition(partition);
-        let appended = replicas.append_internal(&log, records, None, None, ticket, &mut NoListener, cx, outbox);
+        let appended = replicas.append_internal(&log, records, None, ticket, &mut NoListener, cx, outbox);
         let what = Appending::Tombstones { ids };
         self.appends.insert(ticket, Append { partition, epoch, what });
         replicas.track_append(ticket, log, deadline, appended.err(), cx, outbox);

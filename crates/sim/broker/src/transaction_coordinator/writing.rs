@@ -71,7 +71,7 @@ impl TransactionCoordinator {
         let ticket = replicas.next_ticket();
         let record = step_record(id, &step, cx.transaction_version, writer(ticket, now, cx));
         let log = state_partition(partition);
-        let offset = replicas.append_internal(&log, vec![record], None, None, ticket, &mut NoListener, cx, outbox);
+        let offset = replicas.append_internal(&log, vec![record], None, ticket, &mut NoListener, cx, outbox);
         let deadline = now + step.timeout;
         if let Ok(offset) = offset {
             outbox.emit(EventKind::Transaction(TransactionEvent::TransactionStateLogged {

@@ -31,7 +31,6 @@ pub const UNLIMITED: u32 = i32::MAX as u32;
 
 /// One version of a client library.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Library {
     /// The library's id in the catalogue of partitioners.
     pub id: &'static str,
@@ -85,7 +84,6 @@ pub struct Library {
 
 /// A feature that only some client libraries support.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Feature {
     Idempotence,
     Transactions,

@@ -73,8 +73,6 @@ pub(super) fn likely_typo(name: &str, table: &[Definition]) -> Option<String> {
 }
 
 /// The closest known name, if it is close enough to suggest a typo.
-///
-/// The hint is part of a warning event, so its tolerance, tie-break and wording are frozen with the trace.
 fn did_you_mean(name: &str, table: &[Definition]) -> Option<String> {
     if name.len() > 100 {
         return None;

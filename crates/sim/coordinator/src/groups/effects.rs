@@ -13,7 +13,7 @@ use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
-use protocol::message::{ClusterImage, LeaderEpochs, Payload};
+use protocol::message::{ClusterImage, Payload};
 use protocol::record::internal::InternalRecord;
 use protocol::time::{Duration, Time};
 
@@ -22,8 +22,6 @@ use protocol::time::{Duration, Time};
 pub struct Effects {
     /// The records to append, in order. Offset commits are `InternalRecord::Offset`.
     pub records: Vec<InternalRecord>,
-    /// Leader epochs for the offsets among the records.
-    pub leader_epochs: LeaderEpochs,
     pub events: Vec<GroupEvent>,
     /// Responses to send once the records are committed.
     pub replies: Vec<Reply>,

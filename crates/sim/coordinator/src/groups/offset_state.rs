@@ -90,8 +90,7 @@ impl OffsetState {
                     match record.internal.as_deref() {
                         Some(InternalRecord::Offset(content)) => {
                             groups.insert(Rc::clone(&content.group));
-                            let epoch = batch.committed_leader_epoch(offset);
-                            self.take(content, epoch, offset, record.timestamp, producer);
+                            self.take(content, offset, record.timestamp, producer);
                         }
                         Some(InternalRecord::Group(GroupRecord::OffsetRemoved { group, partition })) => {
                             self.remove(group, partition);
@@ -104,16 +103,9 @@ impl OffsetState {
         groups
     }
 
-    fn take(
-        &mut self,
-        record: &OffsetRecord,
-        leader_epoch: Option<u32>,
-        written: u64,
-        at: Time,
-        producer: Option<u64>,
-    ) {
+    fn take(&mut self, record: &OffsetRecord, written: u64, at: Time, producer: Option<u64>) {
         let key = (Rc::clone(&record.group), record.partition.clone());
-        let committed = Committed { offset: record.offset, leader_epoch, written, at };
+        let committed = Committed { offset: record.offset, leader_epoch: record.leader_epoch, written, at };
         match producer {
             Some(producer) => self.pending.entry(producer).or_default().insert(key, committed),
             None => self.committed.insert(key, committed),
@@ -167,8 +159,9 @@ mod tests {
             match words[1] {
                 "w" => {
                     let offset = words[2].parse().unwrap();
-                    let record = OffsetRecord { group: "g".into(), partition: partition.clone(), offset };
-                    state.take(&record, None, written, Time::ZERO, Some(producer));
+                    let record =
+                        OffsetRecord { group: "g".into(), partition: partition.clone(), offset, leader_epoch: None };
+                    state.take(&record, written, Time::ZERO, Some(producer));
                 }
                 "c" => state.end(producer, MarkerKind::Commit),
                 _ => state.end(producer, MarkerKind::Abort),

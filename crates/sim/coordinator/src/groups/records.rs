@@ -13,10 +13,9 @@ use protocol::record::internal::{
 };
 
 use crate::transactions::state_record::Writer;
-use protocol::message::LeaderEpochs;
 
-/// Builds a record. `leader_epochs` only affects its display text; the coordinator reads `Batch::commit_epochs`.
-pub fn record(content: InternalRecord, leader_epochs: &LeaderEpochs, writer: Writer) -> Rc<Record> {
+/// Builds a record.
+pub fn record(content: InternalRecord, writer: Writer) -> Rc<Record> {
     let (key, key_text, value) = match &content {
         InternalRecord::Offset(offset) => {
             // Version, offset, leader epoch, empty metadata, timestamp, no tags.
@@ -24,8 +23,8 @@ pub fn record(content: InternalRecord, leader_epochs: &LeaderEpochs, writer: Wri
             let (key, text) = offset_key(&offset.group, &offset.partition);
             let mut digits = itoa::Buffer::new();
             let mut value = ["offset ", digits.format(offset.offset)].concat();
-            if let Some(epoch) = leader_epochs.get(&offset.partition) {
-                value = [&value, ", leader epoch ", digits.format(*epoch)].concat();
+            if let Some(epoch) = offset.leader_epoch {
+                value = [&value, ", leader epoch ", digits.format(epoch)].concat();
             }
             (key, text, Some((value, size)))
         }

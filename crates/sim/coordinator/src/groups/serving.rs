@@ -132,11 +132,14 @@ fn commit(slot: &mut Slot, requester: Requester, body: &OffsetCommit, context: &
             group.committed(&body.member, context.now);
         }
         let record = |(partition, offset): &(TopicPartition, u64)| {
-            let (group, partition) = (Rc::clone(&body.group), partition.clone());
-            InternalRecord::Offset(OffsetRecord { group, partition, offset: *offset })
+            InternalRecord::Offset(OffsetRecord {
+                group: Rc::clone(&body.group),
+                partition: partition.clone(),
+                offset: *offset,
+                leader_epoch: body.leader_epochs.get(partition).copied(),
+            })
         };
         effects.records.extend(known.iter().map(record));
-        effects.leader_epochs.clone_from(&body.leader_epochs);
         let (broker, group) = (context.broker, Rc::clone(&body.group));
         effects.events.push(GroupEvent::OffsetsCommitted { broker, group, offsets: known });
     }

@@ -59,7 +59,7 @@ fn client(kind: &EventKind) -> String {
                 None => format!("{producer} sent {records} to {partition} without waiting for an ack (acks=0)."),
             }
         }
-        EventKind::Warned { client, text } => format!("{} logged a warning: {text}", subject(client)),
+        EventKind::Warned { client, text, .. } => format!("{} logged a warning: {text}", subject(client)),
         EventKind::BatchRetried { producer, batch, error } => {
             format!("{producer} will retry a batch for {} after {}.", batch.partition, error.error)
         }

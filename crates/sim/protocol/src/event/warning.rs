@@ -1,8 +1,11 @@
 //! The reasons for warnings.
 
-/// Why a client or the controller logged a warning. Look it up with `Simulation::warning_reason`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
+use serde::Serialize;
+
+/// Why a client or the controller logged a warning.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
 pub enum WarningReason {
     /// The client ignored, adjusted or advised against one of its configs at startup, or the simulator ignores a
     /// feature or a broker config.

@@ -63,4 +63,6 @@ pub struct OffsetRecord {
     pub partition: TopicPartition,
     /// The next offset to read.
     pub offset: u64,
+    /// The leader epoch of the last record that was read, if the commit has one (KIP-320).
+    pub leader_epoch: Option<u32>,
 }

@@ -37,7 +37,7 @@
 use std::rc::Rc;
 
 use litemap::LiteMap;
-use protocol::batch::{CommitEpochs, ProducerStamp};
+use protocol::batch::ProducerStamp;
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView};
 use protocol::ids::TopicPartition;
@@ -92,7 +92,7 @@ impl ReplicaManager {
                 None => {
                     let guard = verdict.guards.get(partition).copied();
                     let verified = Verified { guard, is_demanded: cx.config.verifies_partitions };
-                    self.append(batch, is_transactional.then_some(verified), None, *acks, cx, outbox)
+                    self.append(batch, is_transactional.then_some(verified), *acks, cx, outbox)
                 }
             };
             if let Ok((_, end)) = &appended {
@@ -125,7 +125,6 @@ impl ReplicaManager {
         &mut self,
         produced: &ProduceBatch,
         transactional: Option<Verified>,
-        commit_epochs: Option<Rc<CommitEpochs>>,
         acks: Acks,
         cx: &Context,
         outbox: &mut Outbox,
@@ -140,7 +139,7 @@ impl ReplicaManager {
         self.sessions.before_append(partition, outbox.now(), &mut self.replicas, cx);
         let replica = Rc::make_mut(self.replicas.get_mut(partition).expect("it was just there"));
         let (epoch, log) = (replica.leader_epoch, &mut replica.log);
-        let appended = log.append_produced(batch, produced.stamp, transactional, commit_epochs, epoch, outbox.moment);
+        let appended = log.append_produced(batch, produced.stamp, transactional, epoch, outbox.moment);
         let appended = appended.inspect_err(|AppendError { error, .. }| {
             if let Some(ProducerStamp { producer_id, epoch, .. }) = produced.stamp {
                 self.emit_producer_fenced(partition, ProducerIdentity { producer_id, epoch }, error, cx, outbox);

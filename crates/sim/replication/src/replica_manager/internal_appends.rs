@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use coordinator::transactions::state_record::Writer;
 use litemap::LiteMap;
-use protocol::batch::{BATCH_OVERHEAD, CommitEpochs, ProducerStamp, stored_size};
+use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, stored_size};
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, Codec};
 use protocol::ids::TopicPartition;
@@ -105,13 +105,12 @@ impl ReplicaManager {
     ///
     /// Simplified: each write of a coordinator is one batch. Kafka's group and share coordinators collect writes for a
     /// few milliseconds, up to the topic's `max.message.bytes`.
-    #[expect(clippy::too_many_arguments, reason = "five describe the append, and three come with every append")]
+    #[expect(clippy::too_many_arguments, reason = "four describe the append, and three come with every append")]
     pub fn append_internal(
         &mut self,
         partition: &TopicPartition,
         records: Vec<Rc<Record>>,
         transactional: Option<(ProducerStamp, Option<u64>)>,
-        commit_epochs: Option<Rc<CommitEpochs>>,
         ticket: u64,
         listener: &mut dyn PartitionListener,
         cx: &Context,
@@ -126,7 +125,7 @@ impl ReplicaManager {
         // The group and share coordinators append with acks=1 and watch the high watermark themselves. So below
         // `min.insync.replicas` their records enter the log, and the request times out.
         let acks = if &*partition.topic == TRANSACTION_STATE { Acks::All } else { Acks::Leader };
-        let appended = self.append(&ProduceBatch { view, stamp }, verified, commit_epochs, acks, cx, outbox);
+        let appended = self.append(&ProduceBatch { view, stamp }, verified, acks, cx, outbox);
         let (base_offset, end) = appended.map_err(|failed| failed.error)?;
         let is_readable = self.advance_high_watermark(partition, listener, cx, outbox);
         if !self.wait_for(partition, end, ticket, 0) {

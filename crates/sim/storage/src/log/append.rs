@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use protocol::batch::{Batch, CommitEpochs, ProducerStamp};
+use protocol::batch::{Batch, ProducerStamp};
 use protocol::error::KafkaError;
 use protocol::event::BatchView;
 use protocol::ids::Moment;
@@ -56,7 +56,7 @@ impl Log {
         leader_epoch: u32,
         moment: Moment,
     ) -> Result<Appended, KafkaError> {
-        self.append_produced(view, stamp, None, None, leader_epoch, moment).map_err(|failed| failed.summary())
+        self.append_produced(view, stamp, None, leader_epoch, moment).map_err(|failed| failed.summary())
     }
 
     /// Validates and appends a producer's batch, which may be transactional.
@@ -65,7 +65,6 @@ impl Log {
         view: &BatchView,
         stamp: Option<ProducerStamp>,
         transactional: Option<Verified>,
-        commit_epochs: Option<Rc<CommitEpochs>>,
         leader_epoch: u32,
         moment: Moment,
     ) -> Result<Appended, AppendError> {
@@ -75,7 +74,6 @@ impl Log {
         self.check_segment_size(view.size_bytes)?;
         let batch = Rc::new(Batch {
             is_transactional: transactional.is_some(),
-            commit_epochs,
             ..self.number(view, stamp, leader_epoch, moment)
         });
         let (base_offset, last_offset) = (batch.base_offset, batch.last_offset);
@@ -159,7 +157,6 @@ impl Log {
             count,
             records: Rc::clone(&view.records).into(),
             compacted: None,
-            commit_epochs: None,
             base_timestamp: times().next().unwrap_or_default(),
             max_timestamp,
             is_log_append_time,

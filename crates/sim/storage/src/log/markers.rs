@@ -61,7 +61,6 @@ impl Log {
             count: 1,
             records: [Rc::new(marker_record(marker.number, now_ms))].into_iter().collect(),
             compacted: None,
-            commit_epochs: None,
             base_timestamp: now_ms,
             max_timestamp: now_ms,
             is_log_append_time: self.settings.is_log_append_time,

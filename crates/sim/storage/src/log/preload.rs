@@ -94,7 +94,6 @@ fn empty(base_offset: u64, count: u32, timestamp: i64) -> Batch {
         count,
         records: Default::default(),
         compacted: None,
-        commit_epochs: None,
         base_timestamp: timestamp,
         max_timestamp: timestamp,
         is_log_append_time: false,

@@ -20,7 +20,7 @@ fn send(log: &mut Log, stamp: (u64, u16, i32), is_transactional: bool, key: &str
     let stamp = ProducerStamp { producer_id, epoch, base_sequence };
     let verified = is_transactional.then_some(Verified { guard: None, is_demanded: false });
     let batch = batch(vec![record(Some(key), Some(value_bytes), timestamp)]);
-    log.append_produced(&batch, Some(stamp), verified, None, 0, at(HOUR)).unwrap();
+    log.append_produced(&batch, Some(stamp), verified, 0, at(HOUR)).unwrap();
     log.set_high_watermark(log.log_end_offset, HOUR);
 }
 

@@ -33,8 +33,7 @@ fn take(log: &mut Log, step: &Step) -> Result<u64, String> {
             let guard = log.start_verification(stamp, true);
             let records = vec![record(Some("k"), Some(2), 0); count as usize];
             let verified = Some(Verified { guard, is_demanded: true });
-            log.append_produced(&batch(records), Some(stamp), verified, None, 0, at(HOUR))
-                .map_err(|failed| failed.error)
+            log.append_produced(&batch(records), Some(stamp), verified, 0, at(HOUR)).map_err(|failed| failed.error)
         }
         Plain(producer_id, epoch, base_sequence, count) => {
             let stamp = ProducerStamp { producer_id, epoch, base_sequence };
@@ -167,7 +166,7 @@ fn a_transactional_batch_needs_its_verification_guard() {
     let stamp = ProducerStamp { producer_id: 1, epoch: 0, base_sequence: 0 };
     let view = batch(vec![record(Some("k"), Some(2), 0)]);
     let check = |log: &mut Log, guard: Option<u64>, is_demanded: bool, expected: Option<&str>| {
-        let found = log.append_produced(&view, Some(stamp), Some(Verified { guard, is_demanded }), None, 0, at(HOUR));
+        let found = log.append_produced(&view, Some(stamp), Some(Verified { guard, is_demanded }), 0, at(HOUR));
         let found = found.map_err(|failed| failed.error);
         assert_eq!(found.err().map(|error| error.error).as_deref(), expected);
     };

@@ -50,7 +50,7 @@ pub fn keeps(event: &Event) -> bool {
     }
 
     // Other events are kept if they can change a client, a broker, a topic or a group.
-    incidents::is_candidate(event)
+    incidents::of(event).is_some()
         || missed_response(event).is_some()
         || commits::is_decision(event)
         || matches!(
@@ -280,7 +280,7 @@ impl<'a> Seen<'a> {
                 plain(Motion::Change, is_new)
             }
             EventKind::CommandApplied { command, .. } => command_motion(command, time, trace, layers),
-            EventKind::Warned { .. } if incidents::of(event, trace.archive).is_none() => None,
+            EventKind::Warned { .. } if incidents::of(event).is_none() => None,
             // The only warning that is an incident is that of a poll timeout. With KIP-848 only the state reports it.
             EventKind::Warned { client: NodeId::Consumer { name: consumer }, .. }
             | EventKind::Group(GroupEvent::ClientMemberStateChanged { consumer, .. }) => {

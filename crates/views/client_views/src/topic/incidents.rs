@@ -6,9 +6,9 @@ use engine::{Command, Event, EventKind, NodeId, Time};
 use litemap::LiteMap;
 use messages::{Message, msg, tr};
 use picture::Tone;
+use viewkit::Input;
 use viewkit::sample::error_name;
 use viewkit::status::Status;
-use viewkit::{Archive, Input};
 
 /// How far back incidents are looked for.
 const EVENTS_MAX: usize = 500;
@@ -28,16 +28,7 @@ pub struct Incident<'a> {
 }
 
 /// The incident that an event reports.
-pub fn of<'a>(event: &'a Event, archive: &dyn Archive) -> Option<Incident<'a>> {
-    with_reason(event, archive.warning_reason(event))
-}
-
-/// Whether an event can be an incident. For a warning, that depends on its reason.
-pub fn is_candidate(event: &Event) -> bool {
-    with_reason(event, Some(WarningReason::PollTimeout)).is_some()
-}
-
-fn with_reason(event: &Event, reason: Option<WarningReason>) -> Option<Incident<'_>> {
+pub fn of(event: &Event) -> Option<Incident<'_>> {
     let (consumer, name, summary, tone) = match &event.kind {
         EventKind::Group(GroupEvent::CallbackStarted { consumer, callback, partitions, is_librdkafka, .. })
             if !partitions.is_empty() =>
@@ -59,7 +50,7 @@ fn with_reason(event: &Event, reason: Option<WarningReason>) -> Option<Incident<
         EventKind::PositionReset { consumer, error: Some(error), .. } => {
             (consumer, Some(error.error.as_str()), msg!("Offset was reset"), Tone::Warn)
         }
-        EventKind::Warned { client: NodeId::Consumer { name }, .. } if reason == Some(WarningReason::PollTimeout) => {
+        EventKind::Warned { client: NodeId::Consumer { name }, reason: WarningReason::PollTimeout, .. } => {
             (name, None, msg!("Poll timeout"), Tone::Bad)
         }
         _ => return None,
@@ -73,7 +64,7 @@ pub fn open<'a>(input: &Input<'a>) -> LiteMap<&'a str, Incident<'a>> {
     let run = input.run();
     let mut open = LiteMap::new_vec();
     for event in &run.past[run.past.len().saturating_sub(EVENTS_MAX)..] {
-        match of(event, run.archive) {
+        match of(event) {
             Some(incident) => drop(open.insert(incident.consumer, incident)),
             None => open.retain(|_, incident| !incident.ends_with(event, input.now)),
         }

@@ -84,7 +84,7 @@ fn earlier_library(name: &str, start: &Command, trace: &Trace<'_>) -> Option<&'s
 /// The key moment of a broker's or a topic's change, or of a consumer's error.
 pub fn of_event(event: &Event, trace: &Trace<'_>) -> Option<Milestone> {
     trace.key_moment(event).or_else(|| {
-        let incident = incidents::of(event, trace.archive).filter(|incident| incident.tone == Tone::Bad)?;
+        let incident = incidents::of(event).filter(|incident| incident.tone == Tone::Bad)?;
         let consumer = trace.subject.label(incident.consumer);
         let [long, short] = incident.wordings();
         Some(Milestone::new(tr!("{label}: {value}", label = consumer, value = long), incident.tone).short(short))

@@ -4,8 +4,8 @@
 //! rebalance of its own, because a rebalance uses the same note for its moves.
 
 use engine::Time;
+use engine::downtime::DowntimeTracker;
 use engine::event::Name;
-use engine::standstill::DowntimeTracker;
 use messages::{tr, trn};
 use picture::{Area, Item};
 use viewkit::Font;

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use audit::{Audit, Harm};
+use engine::downtime::DowntimeTracker;
 use engine::group::GroupEvent;
 use engine::simulation::evidence::PollLoop;
 use engine::snapshot::{
     BrokerState, ClientProcess, ConsumerSnapshot, Fate, PartitionSnapshot, ReadRecord, TopicSnapshot,
 };
-use engine::standstill::DowntimeTracker;
 use engine::transaction::TransactionEvent;
 use engine::{Duration, Event, EventKind, Scenario, Snapshot, Time, Timeline};
 use player::RunStats;

@@ -63,7 +63,6 @@ fn batch(base_offset: u64, count: u32) -> Rc<Batch> {
         count,
         records: records.into_iter().collect(),
         compacted: None,
-        commit_epochs: None,
         base_timestamp: 0,
         max_timestamp: 0,
         is_log_append_time: false,

@@ -4,7 +4,6 @@ use super::Assignor;
 
 /// The consumer behavior of one client library.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ConsumerBehavior {
     /// The protocol name of the library's round-robin assignor.
     pub round_robin_name: &'static str,
@@ -22,7 +21,6 @@ pub struct ConsumerBehavior {
 
 /// How a library's assignors differ from the Java client's assignors. This matters when its consumer leads the group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum AssignorVariant {
     Java,
     /// Static members are sorted by member id, like dynamic members.
@@ -44,7 +42,6 @@ pub enum AssignorVariant {
 
 /// When the leader of a classic group notices that partitions were added to a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NewPartitions {
     /// The leader notices at a metadata refresh, and then starts a rebalance.
     AtRefresh,
@@ -56,7 +53,6 @@ pub enum NewPartitions {
 
 /// What a new member does if a subscribed topic does not exist. This also applies if the topic is then auto-created.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MissingTopic {
     Wait,
     /// `subscribe` fails.
@@ -67,7 +63,6 @@ pub enum MissingTopic {
 
 /// How much a consumer fetches in advance while the application is not polling.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Prefetch {
     /// The consumer sends fetch requests only during `poll`.
     Nothing,

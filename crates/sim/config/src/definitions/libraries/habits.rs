@@ -2,7 +2,6 @@
 
 /// The producer behavior of one client library.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProducerBehavior {
     pub topic_lookup: TopicLookup,
     pub stray_send: StraySend,
@@ -17,7 +16,6 @@ pub struct ProducerBehavior {
 
 /// Which topics a producer requests metadata for when it first sends to a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TopicLookup {
     /// Only the new topic, so the known topics keep their partition counts.
     NewTopic,
@@ -29,7 +27,6 @@ pub enum TopicLookup {
 
 /// What a transactional producer does with a record that is sent while no transaction is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StraySend {
     /// `send` fails, but the record stays in its batch. The next transaction that writes to its partition includes it.
     FailsButStays,
@@ -40,7 +37,6 @@ pub enum StraySend {
 
 /// When a commit that has nothing to commit returns without an error, although the Java client would throw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum EmptyCommit {
     Never,
     /// After an error in a transaction to which nothing was added.

@@ -19,7 +19,6 @@ pub const DELIVERY_CONFIGS: [&str; 4] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT];
 
 /// The values that decide whether a producer can lose, duplicate or reorder records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Delivery {
     pub acks: Acks,
     pub is_idempotent: bool,
@@ -41,7 +40,6 @@ impl Delivery {
 
 /// What a producer does with a record whose partition no longer exists, because the topic was deleted and recreated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RemovedPartition {
     /// The record waits for the partition until it expires.
     Wait,

@@ -90,7 +90,7 @@ fn ends(timeline: &Timeline<RunStats>, timer: TimerKind, event: &Event) -> bool 
         }
         (Kind::PollInterval | Kind::PollCheck, _) => {
             let consumers = timeline.simulation().inspect().consumers;
-            timeline.warning_reason(event) == Some(WarningReason::PollTimeout)
+            matches!(event.kind, EventKind::Warned { reason: WarningReason::PollTimeout, .. })
                 || consumers.iter().any(|consumer| consumer.state == engine::inspection::ConsumerState::TimedOut)
         }
         (Kind::Session | Kind::OldSession, EventKind::Group(GroupEvent::MemberRemoved { reason, .. })) => {

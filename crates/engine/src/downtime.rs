@@ -22,9 +22,6 @@ use spans::{Origin, Spans};
 
 pub use spans::OwnershipSpan;
 
-/// The released name of [`DowntimeTracker`].
-pub type Standstill = DowntimeTracker;
-
 /// Tracks partition ownership and downtime for all groups of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DowntimeTracker {
