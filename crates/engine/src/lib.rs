@@ -6,7 +6,6 @@
 
 mod checks;
 pub mod downtime;
-pub mod inspection;
 mod plan;
 pub mod simulation;
 pub mod timeline;

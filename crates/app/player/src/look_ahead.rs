@@ -3,16 +3,14 @@
 use std::rc::Rc;
 
 use engine::downtime::DowntimeTracker;
-use engine::{Duration, Event, EventKind, KafkaError, Moment, Scenario, Snapshot, Time, Timeline};
+use engine::{Event, EventKind, Moment, Scenario, Snapshot, Time, Timeline};
 use moves::actions::Starts;
-use moves::actions::with_share_members;
 use moves::variation::{Added, additions};
 use picture::ItemId;
 use run_stats::stepping::{self, Halt};
 use run_stats::{Bookmarks, RunStats};
 use slices::{entries_until_pause, pause, pause_at_entry};
-use views::split_keys::KeyIndex;
-use views::{Explainer, KeyStyles, Run, Sample, Subject, Trace, touched};
+use views::{Archive, KeyStyles, Run, Sample, Subject, Trace, touched};
 
 use crate::position::Position;
 use crate::sampling;
@@ -32,15 +30,13 @@ const STEP_LAST_EVENTS: u64 = 4_000;
 /// The newest records of each partition in a snapshot: many for a small cluster, few for a large one.
 const RECORDS: (usize, usize) = (64, 8);
 const PARTITIONS_FEW: u64 = 256;
-/// For how long after a command its error is shown.
-const REFUSAL_SHOWN: Duration = Duration::from_secs(12);
 
 /// One run with its history and its near future.
 #[derive(Clone, Debug)]
 pub struct LookAhead {
-    timeline: Timeline<RunStats>,
+    /// Its timeline follows the playhead.
+    archive: Archive,
     bookmarks: Bookmarks,
-    lookups: views::Lookups,
     events: Rc<Vec<Event>>,
     last: Rc<Snapshot>,
     ownership: DowntimeTracker,
@@ -48,15 +44,10 @@ pub struct LookAhead {
     starts: Starts,
     /// The number of additions up to the latest snapshot, and a scenario that declares them.
     whole: Option<(usize, Rc<Scenario>)>,
-    /// That of the latest snapshot.
-    refusal: Option<KafkaError>,
     /// What the user had touched at the latest snapshot.
     touched: Vec<ItemId>,
     /// The same at the end of the look-ahead.
     last_touched: Vec<ItemId>,
-    key_index: KeyIndex,
-    /// That of the latest snapshot.
-    explainer: Explainer,
     /// Empty unless the view is sampled.
     pub samples: Rc<[Sample]>,
     /// From when on no event is missing.
@@ -67,17 +58,7 @@ pub struct LookAhead {
 
 fn snapshot(timeline: &Timeline<RunStats>) -> Snapshot {
     let records = if timeline.partition_count() < PARTITIONS_FEW { RECORDS.0 } else { RECORDS.1 };
-    with_share_members(timeline.snapshot(records))
-}
-
-/// Kafka's error for the latest command, if that was given a short while ago.
-fn refusal(timeline: &Timeline<RunStats>) -> Option<KafkaError> {
-    let commands = timeline.commands();
-    let number = commands.iter().rposition(|timed| timed.moment <= timeline.moment())?;
-    // A call that ends because its process was killed has not been refused.
-    let error = timeline.outcome(number as u64)?.error.filter(|error| error.error != "CLIENT_CRASHED");
-    let is_recent = timeline.now() <= commands[number].moment.time + REFUSAL_SHOWN;
-    if is_recent { error } else { None }
+    timeline.snapshot(records).with_share_members()
 }
 
 /// How far to look ahead. An entry's cost grows with the number of partitions, so a large cluster gets fewer.
@@ -103,12 +84,6 @@ pub(crate) async fn play(timeline: &mut Timeline<RunStats>, end: Moment, entries
         pause_at_entry(timeline.moment().sequence).await;
     }
     false
-}
-
-impl views::Archive for LookAhead {
-    fn source(&self) -> (&Timeline<RunStats>, &views::Lookups) {
-        (&self.timeline, &self.lookups)
-    }
 }
 
 impl LookAhead {
@@ -171,7 +146,7 @@ impl LookAhead {
         }
         let last = if is_cut { timeline.now() } else { end.time };
         let mut ahead = LookAhead::at_end(timeline, is_cut);
-        ahead.samples = sampler.samples(&mut ahead.timeline, sampling::times(stops, last)).await;
+        ahead.samples = sampler.samples(ahead.archive.timeline_mut(), sampling::times(stops, last)).await;
         ahead
     }
 
@@ -179,7 +154,6 @@ impl LookAhead {
     fn at_end(timeline: Timeline<RunStats>, is_cut: bool) -> LookAhead {
         let last = Rc::new(snapshot(&timeline));
         LookAhead {
-            lookups: views::Lookups::default(),
             bookmarks: Bookmarks::default(),
             events: Rc::default(),
             samples: Rc::default(),
@@ -187,22 +161,19 @@ impl LookAhead {
             cut: is_cut.then(|| timeline.moment()),
             touched: Vec::new(),
             last_touched: touched::items(timeline.observer().user_actions(), &last),
-            key_index: KeyIndex::default(),
-            explainer: Explainer::default(),
             last,
             ownership: timeline.observer().downtime().clone(),
             keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
             starts: Starts::new(timeline.scenario(), timeline.commands()),
             whole: None,
-            refusal: None,
-            timeline,
+            archive: Archive::new(timeline),
         }
     }
 
     pub fn trace<'a>(&'a self, subject: &'a Subject) -> Trace<'a> {
-        let scenario = self.timeline.scenario();
+        let scenario = self.archive.timeline().scenario();
         let touched = &self.last_touched[..];
-        Trace { scenario, events: &self.events, archive: self, last: &self.last, subject, touched }
+        Trace { scenario, events: &self.events, archive: &self.archive, last: &self.last, subject, touched }
     }
 
     /// The moment of the event with this index.
@@ -227,24 +198,24 @@ impl LookAhead {
 
     /// Does the seeking for [`Self::snapshot_at`] in advance, with pauses.
     pub async fn revisit(&mut self, side: usize, position: Position) {
-        self.bookmarks.go_near(&mut self.timeline, position.moment(side));
-        position.revisit(side, &mut self.timeline).await;
+        self.bookmarks.go_near(self.archive.timeline_mut(), position.moment(side));
+        position.revisit(side, self.archive.timeline_mut()).await;
     }
 
     pub fn snapshot_at(&mut self, side: usize, position: Position, subject: &Subject) -> Snapshot {
-        self.bookmarks.go_to(&mut self.timeline, position.moment(side));
+        self.bookmarks.go_to(self.archive.timeline_mut(), position.moment(side));
         self.whole = subject.declares_added.then(|| self.whole_at(position.time));
-        self.refusal = refusal(&self.timeline);
+        let timeline = self.archive.timeline();
         // A sampled view shows no single records.
-        let snapshot = if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) };
-        self.explainer = Explainer::new(&self.timeline, &snapshot);
-        self.touched = touched::items(self.timeline.observer().user_actions(), &snapshot);
+        let snapshot =
+            if self.samples.is_empty() { snapshot(timeline) } else { timeline.snapshot(0).with_share_members() };
+        self.touched = touched::items(timeline.observer().user_actions(), &snapshot);
         snapshot
     }
 
     fn whole_at(&self, time: Time) -> (usize, Rc<Scenario>) {
-        let scenario = self.timeline.scenario();
-        let additions = additions(scenario, self.timeline.commands(), time);
+        let scenario = self.archive.timeline().scenario();
+        let additions = additions(scenario, self.archive.timeline().commands(), time);
         let cached = self.whole.clone().filter(|(count, _)| *count == additions.len());
         cached.unwrap_or_else(|| (additions.len(), Rc::new(Added::of(scenario, &additions).whole)))
     }
@@ -253,34 +224,20 @@ impl LookAhead {
     pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
         // If the subject asks for it, the scenario also declares the topics and clients that commands have added.
-        let scenario = self.whole.as_ref().map_or(self.timeline.scenario(), |(_, whole)| whole);
-
-        let last = &*self.last;
-        let disks = &self.timeline;
-        let ownership = &self.ownership;
-        let keys = &self.keys;
-        let samples = &self.samples[..];
-        let audit = self.timeline.observer().audit();
-        let starts = &self.starts;
-        let refusal = self.refusal.as_ref();
+        let scenario = self.whole.as_ref().map_or(self.archive.timeline().scenario(), |(_, whole)| whole);
         Run {
-            archive: self,
-            audit,
-            starts,
-            refusal,
-            disks,
             scenario,
             snapshot,
+            archive: &self.archive,
             past,
             future,
-            last,
-            ownership,
-            keys,
-            samples,
+            last: &self.last,
+            ownership: &self.ownership,
+            keys: &self.keys,
+            samples: &self.samples,
+            audit: self.archive.timeline().observer().audit(),
+            starts: &self.starts,
             touched: &self.touched,
-            routes: self.timeline.observer().routes(),
-            key_index: &self.key_index,
-            explainer: &self.explainer,
         }
     }
 }

@@ -8,7 +8,6 @@ mod start;
 use std::cell::Cell;
 
 use engine::{Duration, Snapshot, Time, Timeline};
-use moves::actions::with_share_members;
 use run_stats::RunStats;
 
 use crate::position::{Position, SIDES_MAX};
@@ -77,7 +76,7 @@ impl Runs {
 
     /// The state of a side, with the newest records of each partition. Share consumers are also among its consumers.
     pub fn snapshot(&self, side: usize, records_max: usize) -> Snapshot {
-        with_share_members(self.timelines[side].snapshot(records_max))
+        self.timelines[side].snapshot(records_max).with_share_members()
     }
 
     pub fn now(&self) -> Time {

@@ -179,7 +179,9 @@ impl Simulation {
         let number = self.consumers.len() as u32;
         let mut own_plan = ConsumerPlan::clone(&plan);
         own_plan.inherit_start(&self.consumers);
-        self.consumers.push(Consumer::new(number, own_plan, &self.bootstrap));
+        let mut consumer = Consumer::new(number, own_plan, &self.bootstrap);
+        consumer.inherit_first_reads(&self.consumers);
+        self.consumers.push(consumer);
         let start = self.moment.time + plan.start;
         self.runtime.start(start, Target::Consumer(number));
     }

@@ -1,21 +1,19 @@
-//! What the audit and the views read besides events: the last entry's notes, logs and poll loops. Not a stable API.
+//! What is too large or too short-lived for a snapshot: whole logs, replaced clients and the last entry's notes.
 
 use std::rc::Rc;
 
 use broker::Broker;
 pub use broker::Replica;
-pub use clients::consumer::PollLoop;
-pub use clients::inspection::Cursor;
+pub use clients::consumer::Cursor;
+use clients::producer::plan::ProducerPlan;
 pub use protocol::batch::Batch;
 pub use protocol::heap;
 use protocol::ids::{NodeId, TopicPartition};
 pub use protocol::note::{Note, PolledPart, Source};
 use protocol::record::RecordId;
-use protocol::snapshot::Snapshot;
 pub use storage::Log;
 
 use super::Simulation;
-use crate::inspection::{Inspection, ProducerInspection};
 
 /// Read access to a simulation that has just handled an entry.
 #[derive(Clone, Copy)]
@@ -54,19 +52,9 @@ impl<'a> Evidence<'a> {
         self.0.consumers.iter().map(move |consumer| consumer.cursor(partition))
     }
 
-    /// The poll loop of the latest consumer with this name.
-    pub fn poll_loop(self, consumer: &str) -> Option<PollLoop> {
-        self.0.consumers.iter().rfind(|it| &*it.plan.name == consumer).map(|it| it.poll_loop(self.0.now()))
-    }
-
-    /// [`Simulation::inspect`] for a caller that has a snapshot of this moment.
-    pub fn inspect(self, snapshot: &Snapshot) -> Inspection {
-        self.0.inspect_with(snapshot)
-    }
-
-    /// The producer instance that sent a record, even if it has been replaced since.
-    pub fn sender(self, record: RecordId) -> Option<ProducerInspection> {
-        self.0.producers.get(record.producer as usize).map(|producer| producer.inspect())
+    /// The plan of the producer instance that sent a record, even if it has been replaced since.
+    pub fn sender(self, record: RecordId) -> Option<&'a ProducerPlan> {
+        self.0.producers.get(record.producer as usize).map(|producer| &*producer.plan)
     }
 
     /// Whether the cluster accepts no Produce requests at all.

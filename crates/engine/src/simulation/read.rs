@@ -8,7 +8,6 @@ use std::rc::Rc;
 use broker::{Broker, Replica, snapshots};
 use clients::consumer::Consumer;
 use clients::producer::Producer;
-use clients::share_consumer::ShareConsumer;
 use litemap::LiteMap;
 use protocol::ids::{Name, Target, TopicPartition};
 use protocol::limits::{FOLLOWER_RECORDS_MAX, SNAPSHOT_RECORDS_MAX};
@@ -44,13 +43,14 @@ impl Simulation {
             to: to.clone(),
             link,
         };
-        Snapshot {
+        let now = self.moment.time;
+        let mut snapshot = Snapshot {
             moment: self.moment,
             kafka: protocol::version::KAFKA.into(),
             brokers: (0..).zip(&self.brokers).map(|(number, broker)| self.broker(number, broker)).collect(),
             topics: topics.into_iter().map(|(name, topic)| self.topic(name, topic, records_max)).collect(),
-            producers: self.newest_producers().map(|each| producer(each, self.moment.time)).collect(),
-            consumers: self.newest_consumers().map(Consumer::snapshot).collect(),
+            producers: self.newest_producers().map(|each| producer(each, now)).collect(),
+            consumers: self.newest_consumers().map(|consumer| consumer.snapshot(now)).collect(),
             controller: self.controller.host(),
             links: self.runtime.links.iter().map(link).collect(),
             broker_defaults: (*image.broker_defaults).clone(),
@@ -58,9 +58,13 @@ impl Simulation {
             transactions: snapshots::transactions(image, &self.brokers, records_max),
             group_offsets: snapshots::group_offsets(image, &self.brokers),
             groups: snapshots::groups(image, &self.brokers),
-            share_consumers: self.newest_shares().map(ShareConsumer::snapshot).collect(),
+            share_consumers: self.newest_shares().map(|consumer| consumer.snapshot(now)).collect(),
             share_partitions: snapshots::share_partitions(image, &self.brokers),
-        }
+            timers: Vec::new(),
+        };
+        self.identify_members(&mut snapshot.groups);
+        snapshot.timers = self.timers(&snapshot);
+        snapshot
     }
 
     /// The number of partitions outside internal topics. Cheaper than a snapshot.
@@ -250,5 +254,8 @@ fn shown(producer: &Producer, now: Time) -> ProducerSnapshot {
         calls: producer.calls.snapshot(),
         buffer: producer.buffer(),
         metrics: producer.named_metrics(now),
+        is_librdkafka: producer.plan.is_librdkafka(),
+        retries_when_full: producer.retries_when_full(),
+        linger: producer.plan.settings.linger,
     }
 }

@@ -4,13 +4,15 @@ use std::rc::Rc;
 
 use protocol::group::{GroupState, GroupType};
 use protocol::ids::{Name, NodeId};
-use protocol::snapshot::{GroupMemberSnapshot, GroupSnapshot, Snapshot};
+use protocol::snapshot::{
+    ConsumerSnapshot, ConsumerState, GroupMemberSnapshot, GroupSnapshot, Owner, ProducerCondition, Snapshot, Timer,
+    TimerKind,
+};
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionState;
 use runtime::queue::{self, Body};
 
 use super::Simulation;
-use crate::inspection::{ConsumerInspection, ConsumerState, Inspection, Owner, ProducerCondition, Timer, TimerKind};
 
 /// The timers that have been found so far.
 struct Timers(Vec<Timer>);
@@ -30,23 +32,30 @@ fn metadata_config(is_librdkafka: bool) -> &'static str {
     if is_librdkafka { "topic.metadata.refresh.interval.ms" } else { "metadata.max.age.ms" }
 }
 
+/// The state of the consumer or share consumer with this name.
+fn consumer_state(snapshot: &Snapshot, name: &Name) -> Option<ConsumerState> {
+    let consumer = snapshot.consumers.iter().find(|own| own.name == *name).map(|own| own.state);
+    consumer.or_else(|| snapshot.share_consumers.iter().find(|own| own.name == *name).map(|own| own.consumer_state))
+}
+
 impl Simulation {
-    pub(super) fn timers(&self, snapshot: &Snapshot, clients: &Inspection) -> Vec<Timer> {
+    /// Reads everything in `snapshot` except its timers.
+    pub(super) fn timers(&self, snapshot: &Snapshot) -> Vec<Timer> {
         let mut timers = Timers(Vec::new());
-        for consumer in &clients.consumers {
+        for consumer in &snapshot.consumers {
             self.add_poll_timer(consumer, &mut timers);
             self.add_assignment_refresh(consumer, &mut timers);
         }
         // A coordinator that is not running expires nothing, and its successor starts every timer afresh.
         for group in snapshot.groups.iter().filter(|group| self.is_running(group.coordinator)) {
             for member in &group.members {
-                self.add_session(group, member, clients, &mut timers);
+                self.add_session(group, member, snapshot, &mut timers);
             }
             self.add_barrier(group, &mut timers);
-            self.add_leader_refresh(group, clients, &mut timers);
+            self.add_leader_refresh(group, snapshot, &mut timers);
         }
-        self.add_locks(snapshot, clients, &mut timers);
-        self.add_producer_timers(snapshot, clients, &mut timers);
+        self.add_locks(snapshot, &mut timers);
+        self.add_producer_timers(snapshot, &mut timers);
         self.add_transactions(snapshot, &mut timers);
         self.add_broker_sessions(snapshot, &mut timers);
         self.add_replica_lags(&mut timers);
@@ -68,7 +77,7 @@ impl Simulation {
         topic.is_some_and(|topic| (1..topic.partitions.len()).contains(&(known as usize)))
     }
 
-    fn add_poll_timer(&self, consumer: &ConsumerInspection, timers: &mut Timers) {
+    fn add_poll_timer(&self, consumer: &ConsumerSnapshot, timers: &mut Timers) {
         let Some(deadline) = consumer.poll_deadline else { return };
         let (kind, until) = match self.now() < deadline.until {
             true => (TimerKind::PollInterval, deadline.until),
@@ -77,14 +86,20 @@ impl Simulation {
         timers.add(kind, Owner::Consumer(Rc::clone(&consumer.name)), (deadline.since, until), "max.poll.interval.ms");
     }
 
-    fn add_session(&self, group: &GroupSnapshot, member: &GroupMemberSnapshot, all: &Inspection, timers: &mut Timers) {
+    fn add_session(
+        &self,
+        group: &GroupSnapshot,
+        member: &GroupMemberSnapshot,
+        snapshot: &Snapshot,
+        timers: &mut Timers,
+    ) {
         // A classic member cannot expire while it waits for its JoinGroup response.
         let Some(until) = member.session_ends.filter(|_| !member.is_joining) else { return };
-        let Some(known) = all.member(&member.member) else { return };
-        let Some(consumer) = all.consumer(&known.consumer) else { return };
-        let node = NodeId::Consumer { name: Rc::clone(&consumer.name) };
+        let Some(name) = &member.consumer else { return };
+        let Some(state) = consumer_state(snapshot, name) else { return };
+        let node = NodeId::Consumer { name: Rc::clone(name) };
         let is_cut_off = group.coordinator.is_some_and(|id| self.runtime.links.is_cut(&node, &NodeId::Broker { id }));
-        if known.is_current && consumer.state.sends_heartbeats() && !is_cut_off {
+        if member.is_current && state.sends_heartbeats() && !is_cut_off {
             return;
         }
 
@@ -96,12 +111,12 @@ impl Simulation {
                 ("group.share.session.timeout.ms", self.group_millis(&group.group, "share.session.timeout.ms"))
             }
             _ => {
-                let client = self.consumers.iter().rfind(|own| own.plan.name == consumer.name);
+                let client = self.consumers.iter().rfind(|own| own.plan.name == *name);
                 ("session.timeout.ms", client.map_or(Duration::ZERO, |client| client.session_timeout()))
             }
         };
-        let kind = if known.is_current { TimerKind::Session } else { TimerKind::OldSession };
-        timers.add(kind, Owner::Consumer(Rc::clone(&consumer.name)), ending_at(until, timeout), config);
+        let kind = if member.is_current { TimerKind::Session } else { TimerKind::OldSession };
+        timers.add(kind, Owner::Consumer(Rc::clone(name)), ending_at(until, timeout), config);
     }
 
     fn group_millis(&self, group: &str, config: &str) -> Duration {
@@ -134,37 +149,41 @@ impl Simulation {
     }
 
     /// In a classic group, only the leader's metadata decides which partitions are assigned.
-    fn add_leader_refresh(&self, group: &GroupSnapshot, all: &Inspection, timers: &mut Timers) {
-        let Some(leader) = group.leader.as_ref().and_then(|id| all.member(id)) else { return };
-        let Some(leader) = all.consumer(&leader.consumer).filter(|it| it.state.sends_heartbeats()) else { return };
-        self.add_refresh(leader, &|_| true, timers);
+    fn add_leader_refresh(&self, group: &GroupSnapshot, snapshot: &Snapshot, timers: &mut Timers) {
+        let Some(member) = group.members.iter().find(|it| Some(&it.member) == group.leader.as_ref()) else { return };
+        let Some(leader) = snapshot.consumers.iter().find(|it| Some(&it.name) == member.consumer.as_ref()) else {
+            return;
+        };
+        if leader.state.sends_heartbeats() {
+            self.add_refresh(leader, &|_| true, timers);
+        }
     }
 
     /// A consumer that assigns itself a whole topic reads a new partition once its metadata shows it.
-    fn add_assignment_refresh(&self, consumer: &ConsumerInspection, timers: &mut Timers) {
+    fn add_assignment_refresh(&self, consumer: &ConsumerSnapshot, timers: &mut Timers) {
         if consumer.state == ConsumerState::Running {
             self.add_refresh(consumer, &|topic| consumer.whole_topics.contains(topic), timers);
         }
     }
 
     /// Adds a consumer's next metadata refresh, if a topic that `matters` has grown since the last one.
-    fn add_refresh(&self, consumer: &ConsumerInspection, matters: &dyn Fn(&Name) -> bool, timers: &mut Timers) {
+    fn add_refresh(&self, consumer: &ConsumerSnapshot, matters: &dyn Fn(&Name) -> bool, timers: &mut Timers) {
         let is_stale = |(topic, known): &(Name, Option<u32>)| {
             matters(topic) && known.is_some_and(|known| self.has_grown(topic, known))
         };
         if let Some(until) = consumer.metadata_due
             && consumer.topics.iter().any(is_stale)
+            && let Some(client) = self.consumers.iter().rfind(|own| own.plan.name == consumer.name)
         {
             let owner = Owner::Consumer(Rc::clone(&consumer.name));
-            let span = ending_at(until, consumer.metadata_age_max);
+            let span = ending_at(until, client.plan.settings.metadata_age_max);
             timers.add(TimerKind::Metadata, owner, span, metadata_config(consumer.is_librdkafka));
         }
     }
 
-    fn add_locks(&self, snapshot: &Snapshot, all: &Inspection, timers: &mut Timers) {
+    fn add_locks(&self, snapshot: &Snapshot, timers: &mut Timers) {
         for client in &snapshot.share_consumers {
-            let is_working = all.consumer(&client.name).is_some_and(|it| it.state.sends_heartbeats());
-            if is_working && !client.is_paused {
+            if client.consumer_state.sends_heartbeats() && !client.is_paused {
                 continue;
             }
             let records = snapshot.share_partitions.iter().flat_map(|partition| &partition.in_flight);
@@ -177,9 +196,9 @@ impl Simulation {
         }
     }
 
-    fn add_producer_timers(&self, snapshot: &Snapshot, all: &Inspection, timers: &mut Timers) {
-        for (producer, inspected) in snapshot.producers.iter().zip(&all.producers) {
-            if inspected.state != ProducerCondition::Running {
+    fn add_producer_timers(&self, snapshot: &Snapshot, timers: &mut Timers) {
+        for producer in &snapshot.producers {
+            if producer.condition() != ProducerCondition::Running {
                 continue;
             }
             let owner = || Owner::Producer(Rc::clone(&producer.name));
@@ -192,7 +211,7 @@ impl Simulation {
                 && producer.metadata.iter().any(|(topic, known)| self.has_grown(topic, *known))
             {
                 let since = producer.metadata_refreshed.unwrap_or_default();
-                timers.add(TimerKind::Metadata, owner(), (since, until), metadata_config(inspected.is_librdkafka));
+                timers.add(TimerKind::Metadata, owner(), (since, until), metadata_config(producer.is_librdkafka));
             }
         }
     }

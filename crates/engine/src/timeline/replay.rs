@@ -7,7 +7,9 @@ use crate::simulation::Simulation;
 
 /// The entries from one checkpoint to the next, or from the last one to the present.
 pub struct Stretch<'a, O> {
+    /// The simulation before the first entry.
     pub start: &'a Simulation,
+    /// The simulation after the last entry.
     pub end: &'a Simulation,
     /// The observer at the start and at the end.
     pub observers: [&'a O; 2],
@@ -40,6 +42,7 @@ impl<O: Observer> Timeline<O> {
 }
 
 impl<'a, O> Stretch<'a, O> {
+    /// Starts a replay at the first entry.
     pub fn replay(&self) -> Replay<'a> {
         let mut simulation = self.start.clone();
         simulation.stop_trace_hash();

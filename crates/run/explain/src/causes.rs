@@ -102,7 +102,7 @@ fn of_broker(run: &RunFacts<'_>, event: &Event) -> Option<Account> {
             .noting(tr!("Its connections stay open, but it answers nothing."))
             .of_broker(*broker),
         EventKind::BrokerResumed { broker } => Account::plain(tr!("Broker {broker} resumed")).of_broker(*broker),
-        EventKind::BrokerStarted { broker } if run.evidence.is_ephemeral(*broker) => {
+        EventKind::BrokerStarted { broker } if run.timeline.evidence().is_ephemeral(*broker) => {
             Account::fault(tr!("Broker {broker} came back with an empty disk")).of_broker(*broker)
         }
         EventKind::BrokerStarted { broker } if !run.partitions().any(|(_, it)| it.replicas.contains(broker)) => {

@@ -1,6 +1,6 @@
 //! The words of every countdown, so that all views and the "Why?" panel say the same about a timer.
 
-use engine::inspection::{Owner, Timer, TimerKind};
+use engine::snapshot::{Owner, Timer, TimerKind};
 use messages::tr;
 
 use crate::explanation::{Explanation, Next, RunEntity};
@@ -59,7 +59,6 @@ fn consequence(kind: TimerKind) -> &'static str {
         TimerKind::BlockedCall => tr!("Then the call fails."),
         TimerKind::BrokerSession => tr!("Then it leaves every ISR, and an in-sync replica takes over if there is one."),
         TimerKind::ReplicaLag => tr!("Then the leader no longer waits for it."),
-        _ => "",
     }
 }
 

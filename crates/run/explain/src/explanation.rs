@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::event::{Name, TopicPartition};
-use engine::inspection::Timer;
+use engine::snapshot::Timer;
 use engine::{Event, Moment, Time};
 use messages::tr;
 

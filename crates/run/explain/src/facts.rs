@@ -7,8 +7,7 @@ mod reading;
 mod serializers;
 
 use engine::event::TopicPartition;
-use engine::inspection::{ConsumerState, Owner, ProducerCondition};
-use engine::snapshot::{BrokerState, PartitionSnapshot};
+use engine::snapshot::{BrokerState, ConsumerState, Owner, PartitionSnapshot, ProducerCondition};
 use messages::{tr, trn};
 
 use crate::aspects::Aspects;
@@ -46,8 +45,7 @@ pub(crate) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
 /// Adds the busiest partition to the explanation of a backlog, if the consumer that is furthest behind reads it.
 fn blame_backlog_on(run: &RunFacts<'_>, concentration: &Explanation, found: &mut [Explanation]) {
     let Some(RunEntity::Partition(busiest)) = concentration.subjects.first() else { return };
-    let readers =
-        run.inspection.consumers.iter().filter(|own| own.positions.iter().any(|(partition, _)| partition == busiest));
+    let readers = run.snapshot.consumers.iter().filter(|own| own.position(busiest).is_some());
     for reader in readers {
         let is_own = |other: &&mut Explanation| {
             other.kind == Kind::Behind && other.subjects.contains(&RunEntity::consumer(&reader.name))
@@ -92,7 +90,7 @@ fn broker_down(run: &RunFacts<'_>, found: &[Explanation]) -> Option<Explanation>
     let is_in_sync = run.partitions().any(|(_, state)| state.isr.contains(&broker));
     let rule = if is_in_sync { tr!("It stays in the ISR until its session expires.") } else { "" };
     explanation.because_of(run.cause(run.broker_fault(broker)), rule).about(RunEntity::Broker(broker));
-    let timer = run.inspection.timers.iter().find(|timer| timer.owner == Owner::Broker(broker));
+    let timer = run.snapshot.timers.iter().find(|timer| timer.owner == Owner::Broker(broker));
     run.ends_with(&mut explanation, timer);
     Some(explanation)
 }
@@ -106,10 +104,10 @@ fn producer_down(run: &RunFacts<'_>, found: &[Explanation]) -> Option<Explanatio
         })
     };
     let mut down = run
-        .inspection
+        .snapshot
         .producers
         .iter()
-        .filter(|own| matches!(own.state, ProducerCondition::Crashed | ProducerCondition::Frozen));
+        .filter(|own| matches!(own.condition(), ProducerCondition::Crashed | ProducerCondition::Frozen));
     // The producer of a pipeline stops with its consumer, whose wait is explained.
     let is_own_process = |name: &str| run.application_of(name).is_none();
     let has_successor = |name: &str| {
@@ -119,7 +117,7 @@ fn producer_down(run: &RunFacts<'_>, found: &[Explanation]) -> Option<Explanatio
     let producer =
         down.find(|own| !is_explained(&own.name) && is_own_process(&own.name) && !has_successor(&own.name))?;
     let client = run.label(&producer.name);
-    let (headline, rule) = match producer.state {
+    let (headline, rule) = match producer.condition() {
         ProducerCondition::Crashed => (tr!("{client} has crashed"), tr!("It sends nothing until it restarts.")),
         _ => (tr!("{client} is frozen"), tr!("It sends nothing until it resumes.")),
     };
@@ -143,19 +141,20 @@ fn producer_down(run: &RunFacts<'_>, found: &[Explanation]) -> Option<Explanatio
 
 fn healthy(run: &RunFacts<'_>) -> Explanation {
     let drawn = run.partitions().filter(|(partition, _)| run.scope.draws(&RunEntity::Partition(partition.clone())));
-    let records: u64 = drawn.map(|(partition, state)| crate::record_count(run.evidence, &partition, state)).sum();
+    let records: u64 =
+        drawn.map(|(partition, state)| crate::record_count(run.timeline.evidence(), &partition, state)).sum();
     let stored = trn!(records, "{records} record stored", "{records} records stored");
-    let running = || run.inspection.consumers.iter().filter(|own| own.state == ConsumerState::Running);
+    let running = || run.snapshot.consumers.iter().filter(|own| own.state == ConsumerState::Running);
     // A consumer that assigns itself partitions can leave some of a topic unread.
     let is_left_out = |(partition, state): (TopicPartition, &PartitionSnapshot)| {
         let mut readers = running().filter(|own| own.reads(&partition.topic)).peekable();
         state.record_count > 0
             && readers.peek().is_some()
-            && readers.all(|own| !own.is_subscribed && own.positions.iter().all(|(read, _)| *read != partition))
+            && readers.all(|own| !own.is_subscribed && own.position(&partition).is_none())
     };
     let has_manual = running().any(|own| !own.is_subscribed);
-    let is_read = running().any(|own| own.is_share || !own.positions.is_empty())
-        && !(has_manual && run.partitions().any(is_left_out));
+    let is_read =
+        running().any(|own| own.is_share() || own.has_position()) && !(has_manual && run.partitions().any(is_left_out));
     let mut explanation = match records {
         0 => Explanation::new(Kind::Healthy, Color::Neutral, tr!("No records are stored")),
         _ if !is_read => Explanation::new(Kind::Healthy, Color::Neutral, &stored),

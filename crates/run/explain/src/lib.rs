@@ -7,7 +7,7 @@
 //! |---|---|---|
 //! | `harms` | Lost, duplicated, skipped, reordered or reprocessed records | The audit, and what had happened before |
 //! | `events` | Changes of ownership, leadership or a transaction, and actions | The last three seconds of history |
-//! | `waits` | Who waits for whom, and the errors that clients have received | The engine's inspection |
+//! | `waits` | Who waits for whom, and the errors that clients have received | The snapshot's client states and timers |
 //! | `facts` | Split keys, hot keys and uneven assignments | Logs and assignments |
 //!
 //! An explanation names a cause only if the run proves it. Otherwise it says what happened, and stops.
@@ -46,9 +46,8 @@ pub use scope::Scope;
 
 /// Returns everything that is going on at a timeline's present moment, most important first.
 pub fn explain_all(timeline: &engine::Timeline<run_stats::RunStats>) -> Vec<Explanation> {
-    let snapshot = &timeline.snapshot(0);
-    let inspection = &timeline.evidence().inspect(snapshot);
-    let sources = Sources { timeline, snapshot, inspection, keys: &Default::default(), naming: Naming::default() };
+    let snapshot = &timeline.snapshot(0).with_share_members();
+    let sources = Sources { timeline, snapshot, keys: &Default::default(), naming: Naming::default() };
     explain(sources, &Scope::of(Aspects::ALL))
 }
 
@@ -56,7 +55,7 @@ pub fn explain_all(timeline: &engine::Timeline<run_stats::RunStats>) -> Vec<Expl
 /// scope has no aspects.
 pub fn explain(sources: Sources<'_>, scope: &Scope) -> Vec<Explanation> {
     let mut run = run::RunFacts::new(sources, scope);
-    let caught_up = scope.follows_batches.then(|| run.audit.caught_up(run.evidence));
+    let caught_up = scope.follows_batches.then(|| run.audit.caught_up(run.timeline.evidence()));
     run.audit = caught_up.as_ref().unwrap_or(run.audit);
 
     let mut found = Vec::new();

@@ -43,7 +43,7 @@ impl<'a> RunFacts<'a> {
     }
 
     pub fn log(&self, partition: &TopicPartition) -> Option<&'a Log> {
-        log_of(self.evidence, partition, self.state_of(partition)?)
+        log_of(self.timeline.evidence(), partition, self.state_of(partition)?)
     }
 
     /// The number of records from an offset up to the high watermark.

@@ -193,7 +193,7 @@ fn removal_origin(
     let earlier = run.before(removed);
     let owner = RunEntity::consumer(name);
     explanation.about(owner.clone());
-    let group = run.inspection.consumer(name).and_then(|consumer| run.snapshot.group(consumer.group.as_ref()?));
+    let group = run.snapshot.consumer(name).and_then(|consumer| run.snapshot.group(consumer.group()?));
     let joined = latest!(earlier, EventKind::Group(GroupEvent::MemberIdAssigned { consumer, .. }) if consumer == name);
     let timeout = earlier.poll_timeout(name).filter(|timeout| {
         joined.is_none_or(|joined| joined.index < timeout.index)

@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 use audit::Audit;
 use engine::event::{LinkState, Name, TopicPartition};
 use engine::group::GroupEvent;
-use engine::inspection::{ConsumerInspection, Inspection};
-use engine::simulation::evidence::Evidence;
-use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
+use engine::snapshot::{BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot};
 use engine::{Command, Duration, Event, EventKind, KafkaError, NodeId, Snapshot, Time, Timeline};
 use messages::{tr, trn};
 use run_stats::{Past, RunStats};
@@ -43,9 +41,8 @@ pub(crate) const NAMED_MAX: usize = 3;
 #[derive(Clone, Copy)]
 pub struct Sources<'a> {
     pub timeline: &'a Timeline<RunStats>,
-    /// The timeline's present state. It needs no records.
+    /// The timeline's present state. It needs no records, but must list share consumers among its consumers.
     pub snapshot: &'a Snapshot,
-    pub inspection: &'a Inspection,
     pub keys: &'a KeyIndex,
     pub naming: Naming<'a>,
 }
@@ -63,10 +60,8 @@ pub struct Naming<'a> {
 pub(crate) struct RunFacts<'a> {
     pub timeline: &'a Timeline<RunStats>,
     pub snapshot: &'a Snapshot,
-    pub inspection: &'a Inspection,
     pub keys: &'a KeyIndex,
     pub audit: &'a Audit,
-    pub evidence: Evidence<'a>,
     pub scope: &'a Scope,
     pub now: Time,
     past: &'a Past,
@@ -77,15 +72,13 @@ pub(crate) struct RunFacts<'a> {
 
 impl<'a> RunFacts<'a> {
     pub fn new(sources: Sources<'a>, scope: &'a Scope) -> RunFacts<'a> {
-        let Sources { timeline, snapshot, inspection, keys, naming } = sources;
+        let Sources { timeline, snapshot, keys, naming } = sources;
         let stats = timeline.observer();
         RunFacts {
             timeline,
             snapshot,
-            inspection,
             keys,
             audit: stats.audit(),
-            evidence: timeline.evidence(),
             scope,
             now: snapshot.moment.time,
             past: &stats.history().past,
@@ -153,15 +146,16 @@ impl<'a> RunFacts<'a> {
     }
 
     /// The consumers that have a `group.id`, or the one consumer that has this name and no group.
-    pub fn consumers_of(&self, reader: &Name) -> Vec<&'a ConsumerInspection> {
-        let all = self.inspection.consumers.iter();
-        all.filter(|consumer| consumer.group.as_ref().unwrap_or(&consumer.name) == reader).collect()
+    pub fn consumers_of(&self, reader: &Name) -> Vec<&'a ConsumerSnapshot> {
+        let all = self.snapshot.consumers.iter();
+        all.filter(|consumer| consumer.group().unwrap_or(&consumer.name) == reader).collect()
     }
 
     /// The name of the consumer that has or had a member id.
     pub fn consumer_with_id(&self, id: &Name) -> Option<&'a Name> {
         let mut events = self.timeline.observer().history().past.events();
-        self.inspection.member(id).map(|member| &member.consumer).or_else(|| {
+        let member = self.snapshot.members().find(|member| member.member == *id);
+        member.and_then(|member| member.consumer.as_ref()).or_else(|| {
             events.find_map(|event| match &event.kind {
                 EventKind::Group(GroupEvent::MemberIdAssigned { consumer, member }) if member == id => Some(consumer),
                 _ => None,

@@ -74,7 +74,7 @@ impl Sending {
 
     fn sent(&self, target: &Target, record: &Record, entry: Entry<'_>) -> Step {
         let producer = &record.producer;
-        let client = entry.evidence.sender(record.id).map_or("", |sender| sender.client.name);
+        let client = entry.evidence.sender(record.id).map_or("", |sender| sender.rules.name);
         let detail = match target.transaction() {
             Some(_) => tr!("It used the {client} client, in a transaction."),
             None => tr!("It used the {client} client."),
@@ -133,7 +133,7 @@ fn keyless_rule(record: &Record, entry: Entry<'_>) -> &'static str {
     let snapshot = entry.snapshot();
     let linger = snapshot.producer(&record.producer).and_then(|own| own.configs.get("sticky.partitioning.linger.ms"));
     let at_random = tr!("The partitioner draws a partition at random.");
-    match sender.client.keyless {
+    match sender.rules.keyless {
         KeylessRule::StickyTime if linger.is_some_and(|millis| &**millis == "0") => at_random,
         KeylessRule::Random { .. } | KeylessRule::RandomTwice => at_random,
         KeylessRule::StickyBytes

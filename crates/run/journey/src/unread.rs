@@ -2,8 +2,7 @@
 
 use engine::event::{LinkState, Name};
 use engine::group::GroupState;
-use engine::inspection::{ConsumerInspection, ConsumerState, Inspection};
-use engine::snapshot::Fate;
+use engine::snapshot::{ConsumerSnapshot, ConsumerState, Fate};
 use engine::{Command, EventKind, NodeId, Snapshot, Timeline};
 use explain::{Find, RunEntity, as_sentence};
 use messages::tr;
@@ -20,14 +19,12 @@ pub struct Present<'a> {
     presence: Presence,
     fate: Option<Fate>,
     snapshot: Snapshot,
-    inspection: Inspection,
 }
 
 impl<'a> Present<'a> {
     pub fn new(timeline: &'a Timeline<RunStats>, target: &'a Target, presence: Presence, fate: Option<Fate>) -> Self {
-        let snapshot = timeline.snapshot(0);
-        let inspection = timeline.evidence().inspect(&snapshot);
-        Present { timeline, target, presence, fate, snapshot, inspection }
+        let snapshot = timeline.snapshot(0).with_share_members();
+        Present { timeline, target, presence, fate, snapshot }
     }
 
     pub fn steps(&self, readers: &Readers) -> Vec<Step> {
@@ -41,12 +38,12 @@ impl<'a> Present<'a> {
     /// The groups and lone consumers that read the partition.
     fn readers(&self) -> Vec<RunEntity> {
         let partition = &self.target.partition;
-        let is_reading = |consumer: &&ConsumerInspection| {
+        let is_reading = |consumer: &&ConsumerSnapshot| {
             let is_subscribed = consumer.is_subscribed && consumer.reads(&partition.topic);
             consumer.state != ConsumerState::NotStarted && (is_subscribed || self.is_owner(consumer))
         };
-        let consumers = self.inspection.consumers.iter().filter(is_reading);
-        let consumers = consumers.map(|consumer| reader(&consumer.name, consumer.group.as_ref()));
+        let consumers = self.snapshot.consumers.iter().filter(is_reading);
+        let consumers = consumers.map(|consumer| reader(&consumer.name, consumer.group()));
 
         // A consumer forgets its subscription when it closes, but its group keeps its offsets.
         let offsets = self.snapshot.group_offsets.iter();
@@ -63,28 +60,20 @@ impl<'a> Present<'a> {
         readers
     }
 
-    fn position(&self, consumer: &ConsumerInspection) -> Option<u64> {
-        consumer.positions.iter().find(|(partition, _)| *partition == self.target.partition).map(|(_, offset)| *offset)
-    }
-
-    fn is_owner(&self, consumer: &ConsumerInspection) -> bool {
+    fn is_owner(&self, consumer: &ConsumerSnapshot) -> bool {
         let partition = &self.target.partition;
-        let client = self.snapshot.consumer(&consumer.name);
-        let membership = client.and_then(|client| client.membership.as_ref());
-        let mut shares = self.snapshot.share_consumers.iter();
-        self.position(consumer).is_some()
-            || membership.is_some_and(|membership| membership.owned.contains(partition))
-            || shares.any(|share| share.name == consumer.name && share.assigned.contains(partition))
+        consumer.position(partition).is_some()
+            || consumer.membership.as_ref().is_some_and(|membership| membership.owned.contains(partition))
     }
 
     /// Whether a consumer still counts as a member, or needs no membership. One that has been removed may not know.
-    fn is_member(&self, consumer: &ConsumerInspection) -> bool {
-        !consumer.is_subscribed || self.inspection.members.iter().any(|member| member.consumer == consumer.name)
+    fn is_member(&self, consumer: &ConsumerSnapshot) -> bool {
+        !consumer.is_subscribed || self.snapshot.is_member(&consumer.name)
     }
 
     fn step(&self, own: &RunEntity) -> Step {
-        let all = self.inspection.consumers.iter();
-        let members = Vec::from_iter(all.filter(|consumer| reader(&consumer.name, consumer.group.as_ref()) == *own));
+        let all = self.snapshot.consumers.iter();
+        let members = Vec::from_iter(all.filter(|consumer| reader(&consumer.name, consumer.group()) == *own));
         let owners = members.iter().copied().filter(|member| self.is_owner(member) && self.is_member(member));
         // A group's only consumer is the one to ask, even if it has lost the partition.
         let only = members.first().copied().filter(|_| members.len() == 1);
@@ -101,17 +90,17 @@ impl<'a> Present<'a> {
         step.by(consumer.map(|consumer| RunEntity::Consumer(consumer.name.clone()))).about(group)
     }
 
-    fn of_consumer(&self, consumer: &ConsumerInspection, members: &[&ConsumerInspection]) -> String {
+    fn of_consumer(&self, consumer: &ConsumerSnapshot, members: &[&ConsumerSnapshot]) -> String {
         if let Some(reason) = self.obstacle(consumer).or_else(|| self.of_log(Some(consumer))) {
             return reason;
         }
         let client = &consumer.name;
-        if let Some(group) = &consumer.group
+        if let Some(group) = consumer.group()
             && (consumer.state == ConsumerState::Rebalancing || !self.is_owner(consumer))
         {
             return self.of_group(group, members);
         }
-        match self.position(consumer) {
+        match consumer.position(&self.target.partition) {
             _ if self.is_cut_off(client) => tr!("It cannot reach the leader.").to_owned(),
             Some(offset) if offset != self.target.offset => tr!("{client} is at offset {offset}."),
             _ => tr!("{client} has not polled it yet."),
@@ -119,9 +108,9 @@ impl<'a> Present<'a> {
     }
 
     /// Why a consumer reads nothing from the partition, whatever is in it.
-    fn obstacle(&self, consumer: &ConsumerInspection) -> Option<String> {
+    fn obstacle(&self, consumer: &ConsumerSnapshot) -> Option<String> {
         let client = &consumer.name;
-        let membership = self.snapshot.consumer(client).and_then(|own| own.membership.as_ref());
+        let membership = consumer.membership.as_ref();
         let is_paused = membership.is_some_and(|membership| membership.paused.contains(&self.target.partition));
         Some(match consumer.state {
             ConsumerState::Crashed => as_sentence(&tr!("{client} crashed")),
@@ -151,7 +140,7 @@ impl<'a> Present<'a> {
     }
 
     /// Why the leader does not hand out the record.
-    fn of_log(&self, consumer: Option<&ConsumerInspection>) -> Option<String> {
+    fn of_log(&self, consumer: Option<&ConsumerSnapshot>) -> Option<String> {
         let Some((_, replica)) = self.target.leader(self.timeline.evidence()) else {
             return Some(tr!("{partition} has no leader.", partition = self.target.partition));
         };
@@ -169,9 +158,9 @@ impl<'a> Present<'a> {
         Some(reason.to_owned())
     }
 
-    fn is_read_committed(&self, consumer: &ConsumerInspection) -> bool {
-        let Some(group) = consumer.group.as_ref().filter(|_| consumer.is_share) else {
-            return self.snapshot.consumer(&consumer.name).is_some_and(|client| client.is_read_committed);
+    fn is_read_committed(&self, consumer: &ConsumerSnapshot) -> bool {
+        let Some(group) = consumer.group().filter(|_| consumer.is_share()) else {
+            return consumer.is_read_committed;
         };
         let configs = self.timeline.configs(&engine::config_view::ConfigsOf::Group(group.to_string()));
         let mut configs = configs.iter().flatten();
@@ -186,7 +175,7 @@ impl<'a> Present<'a> {
     }
 
     /// Why nobody in a group reads the partition.
-    fn of_group(&self, group: &str, members: &[&ConsumerInspection]) -> String {
+    fn of_group(&self, group: &str, members: &[&ConsumerSnapshot]) -> String {
         let state = self.snapshot.group(group).map(|group| group.state);
         if members.iter().all(|member| !member.state.is_alive()) {
             as_sentence(&tr!("{group} has no running consumer"))

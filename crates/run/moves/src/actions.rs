@@ -8,7 +8,6 @@ pub mod placement;
 mod producers;
 mod protocols;
 pub mod removal;
-mod share_members;
 mod starts;
 mod verb;
 
@@ -23,7 +22,6 @@ pub use consumers::{add_consumer, consumer, copy_consumer, has_ended, new_group,
 pub use links::{isolation, link, link_fault, on_links};
 pub use producers::{add_producer, begin, producer, queues_calls, record, restart_producer, write};
 pub use protocols::{ProtocolSwitch, library_switch, member_libraries, protocol_switch, remove_lingering};
-pub use share_members::with_share_members;
 pub use starts::Starts;
 pub use verb::{Target, Verb};
 

@@ -27,7 +27,6 @@ mod closing;
 mod coordinator;
 mod established;
 mod fetcher;
-mod inspect;
 mod librdkafka;
 mod manual_commit;
 mod membership;
@@ -40,6 +39,7 @@ mod poll_loop;
 mod prefetch;
 mod responses;
 pub(crate) mod settings;
+mod state;
 mod subscriptions;
 #[cfg(test)]
 mod tests;
@@ -61,7 +61,7 @@ use self::network_client::NetworkClient;
 use self::plan::ConsumerPlan;
 use self::subscriptions::SubscriptionState;
 use self::thread::ApplicationThread;
-pub use self::view::PollLoop;
+pub use self::view::Cursor;
 use crate::Bootstrap;
 use crate::alarm::{Alarm, Earliest};
 
@@ -80,12 +80,27 @@ pub struct Consumer {
 }
 
 impl Consumer {
+    /// Continues the first reads of the previous instance with its name, unless that was in another group.
+    pub fn inherit_first_reads(&mut self, earlier: &[Consumer]) {
+        let previous = earlier.iter().rfind(|other| other.plan.name == self.plan.name);
+        if let Some(previous) = previous
+            && previous.plan.settings.member.group == self.plan.settings.member.group
+        {
+            self.fetcher.first_reads = previous.fetcher.first_reads.clone();
+        }
+    }
+
     /// An estimate of the heap bytes that it does not share with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&Consumer>) -> u64 {
         let states = self.subscriptions.partitions.own_bytes() + self.queue_bytes();
         let recent = self.fetcher.recent.len() * size_of::<protocol::snapshot::ReadRecord>();
         let metadata = self.client.metadata.bytes_beyond(earlier.map(|earlier| &earlier.client.metadata));
-        (3_072 + recent + self.client.metadata.racks.len() * 256) as u64 + states + self.fetched_bytes() + metadata
+        let first_reads = self.fetcher.first_reads.bytes_beyond(earlier.map(|earlier| &earlier.fetcher.first_reads));
+        (3_072 + recent + self.client.metadata.racks.len() * 256) as u64
+            + states
+            + self.fetched_bytes()
+            + metadata
+            + first_reads
     }
 
     /// The bytes of the records that it has fetched and `poll` has not returned yet.

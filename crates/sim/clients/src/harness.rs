@@ -60,7 +60,7 @@ pub(super) struct Harness<C> {
     pub client: C,
     pub trace: Vec<Event>,
     runtime: Runtime,
-    moment: Moment,
+    pub moment: Moment,
 }
 
 impl<C: Client> Harness<C> {

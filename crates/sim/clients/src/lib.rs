@@ -9,7 +9,6 @@ pub mod consumer;
 pub mod consumer_call;
 mod consumer_protocol;
 mod coordinator;
-pub mod inspection;
 pub mod librdkafka;
 mod metadata;
 mod named;

@@ -422,6 +422,17 @@ pub enum Acks {
     All,
 }
 
+impl Acks {
+    /// The value in a Produce request, with -1 for `all`.
+    pub fn number(self) -> i8 {
+        match self {
+            Acks::None => 0,
+            Acks::Leader => 1,
+            Acks::All => -1,
+        }
+    }
+}
+
 /// The size and time limits of a consumer's fetch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FetchLimits {

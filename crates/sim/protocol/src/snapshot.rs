@@ -2,8 +2,10 @@
 //!
 //! A snapshot is detached from the simulation, so modifying it has no effect on the run.
 
+mod consumer;
 mod group;
 mod share;
+mod timer;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -16,10 +18,14 @@ use crate::record::Record;
 use crate::time::{Duration, Time};
 use crate::transaction::{Call, ClientState, MarkerKind, TransactionState, WaitReason};
 
+pub use consumer::{
+    CommitTiming, ConsumerSnapshot, ConsumerState, PollDeadline, PollLoop, PositionSnapshot, ReadRecord,
+};
 pub use group::{GroupMemberSnapshot, GroupSnapshot, MembershipSnapshot};
 pub use share::{
     HeldRecord, InFlightRecord, ShareConsumerSnapshot, SharePartitionSnapshot, ShareStateSnapshot, WorkSnapshot,
 };
+pub use timer::{Owner, Timer, TimerKind};
 
 /// The whole cluster at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -54,6 +60,9 @@ pub struct Snapshot {
     pub share_consumers: Vec<ShareConsumerSnapshot>,
     /// The share partitions, sorted by group and partition.
     pub share_partitions: Vec<SharePartitionSnapshot>,
+    /// The timers that will expire unless something intervenes, the earliest first. A session that heartbeats keep
+    /// alive is not among them, and neither is a poll interval that the application will meet.
+    pub timers: Vec<Timer>,
 }
 
 /// The coordinator's metadata for a transactional id.
@@ -422,6 +431,37 @@ pub struct ProducerSnapshot {
     pub buffer: BufferSnapshot,
     /// The client's metrics under their real names, in thousandths of their unit.
     pub metrics: BTreeMap<&'static str, i64>,
+    /// Whether its library is built on librdkafka.
+    pub is_librdkafka: bool,
+    /// Whether its workload sends a record again that librdkafka's full queue has refused.
+    pub retries_when_full: bool,
+    /// `linger.ms`.
+    pub linger: Duration,
+}
+
+impl ProducerSnapshot {
+    /// Its lifecycle state and the state of its process in one.
+    pub fn condition(&self) -> ProducerCondition {
+        match self.process {
+            ClientProcess::Crashed => ProducerCondition::Crashed,
+            _ if self.state == ProducerState::Closed => ProducerCondition::Closed,
+            ClientProcess::Frozen => ProducerCondition::Frozen,
+            ClientProcess::Running => ProducerCondition::Running,
+        }
+    }
+}
+
+/// The state of a producer. If several apply, it is the one that is listed first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProducerCondition {
+    /// Its process was killed.
+    Crashed,
+    /// `close` has returned.
+    Closed,
+    /// Its process is suspended.
+    Frozen,
+    /// Its process is running.
+    Running,
 }
 
 /// The state of a client's process.
@@ -516,59 +556,4 @@ pub struct StickySnapshot {
     pub produced_bytes: u32,
     /// The byte count at which the producer may switch partitions, or 0 if the strategy does not count bytes.
     pub threshold_bytes: u32,
-}
-
-/// A consumer.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct ConsumerSnapshot {
-    pub name: Name,
-    /// The consumer's `client.rack`.
-    pub rack: Option<Name>,
-    /// Whether the application has stopped polling.
-    pub is_paused: bool,
-    pub process: ClientProcess,
-    /// The fatal error that stopped the consumer, if any.
-    pub error: Option<crate::error::KafkaError>,
-    /// The bytes fetched from brokers in the consumer's own rack, and from other racks.
-    pub read_bytes: (u64, u64),
-    /// Position per partition.
-    pub positions: Vec<PositionSnapshot>,
-    /// Records read so far.
-    pub read_count: u64,
-    /// Whether the consumer uses `isolation.level=read_committed`.
-    pub is_read_committed: bool,
-    /// The number of records from aborted transactions that were fetched and discarded.
-    pub skipped_count: u64,
-    /// The most recently consumed records (at most 64), oldest first.
-    pub recent: Vec<ReadRecord>,
-    /// Null without a `group.id`.
-    pub membership: Option<MembershipSnapshot>,
-}
-
-/// A consumer's position in a partition.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct PositionSnapshot {
-    pub topic: Name,
-    /// The partition number.
-    pub partition: u32,
-    /// The next offset to read.
-    pub position: u64,
-    /// The id of the broker that the consumer fetches from.
-    pub read_from: Option<u32>,
-}
-
-/// A record that a consumer received.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct ReadRecord {
-    pub topic: Name,
-    /// The partition number.
-    pub partition: u32,
-    pub offset: u64,
-    /// When the consumer received the record.
-    pub read: Moment,
-    #[serde(flatten)]
-    pub record: Rc<Record>,
 }

@@ -1,7 +1,7 @@
 //! The timers of brokers: their sessions, which the engine reports, and the periodic tasks that maintain their logs.
 
-use engine::config_view::ConfigEntry;
-use engine::inspection::{Owner, Timer, TimerKind};
+use engine::config_view::{ConfigEntry, ConfigsOf};
+use engine::snapshot::{Owner, Timer, TimerKind};
 use engine::{Duration, Event, EventKind, Time};
 use viewkit::{Countdown, Run};
 
@@ -31,7 +31,7 @@ impl Schedule {
             matches!(event.kind, EventKind::BrokerStarted { broker: id } if id == broker) && event.moment.time <= time
         };
         let started = run.past.iter().rfind(is_start).map_or(Time::ZERO, |event| event.moment.time);
-        Schedule { started, configs: run.disks.broker_configs(broker) }
+        Schedule { started, configs: run.timeline().configs(&ConfigsOf::Broker(broker)).unwrap_or_default() }
     }
 
     pub fn config(&self, name: &str) -> Option<&str> {
@@ -71,12 +71,12 @@ pub fn affects_sessions(event: &Event) -> bool {
 
 /// The session of a broker whose heartbeats have stopped. The controller fences the broker when it expires.
 pub fn session<'a>(run: &Run<'a>, broker: u32) -> Option<&'a Timer> {
-    run.inspection().timer(TimerKind::BrokerSession, &Owner::Broker(broker))
+    run.snapshot.timer(TimerKind::BrokerSession, &Owner::Broker(broker))
 }
 
 /// The session that expires first, with its broker.
 pub fn next_session<'a>(run: &Run<'a>) -> Option<(u32, &'a Timer)> {
-    run.inspection().timers.iter().find_map(|timer| match (timer.kind, &timer.owner) {
+    run.snapshot.timers.iter().find_map(|timer| match (timer.kind, &timer.owner) {
         (TimerKind::BrokerSession, Owner::Broker(id)) => Some((*id, timer)),
         _ => None,
     })

@@ -193,7 +193,7 @@ impl Overlay for RunOverlay<'_> {
         let run = self.input.run();
         let state = run.snapshot.partition(self.source.topic, number)?;
         let partition = engine::event::TopicPartition { topic: self.source.topic.into(), partition: number };
-        Some(explain::record_count(run.disks.evidence(), &partition, state))
+        Some(explain::record_count(run.timeline().evidence(), &partition, state))
     }
 
     fn partition_name(&self, number: u32) -> Option<String> {

@@ -143,13 +143,13 @@ fn scope(input: &Input<'_>) -> Scope {
     if run.snapshot.user_topics().all(|topic| topics.contains(&&*topic.name)) {
         return everything;
     }
-    let consumers = run.inspection().consumers.iter().filter(|it| topics.iter().any(|topic| it.reads(topic)));
+    let consumers = run.snapshot.consumers.iter().filter(|it| topics.iter().any(|topic| it.reads(topic)));
     let writes_one =
         |producer: &&_| client_topics::writes(run.scenario, producer).iter().any(|topic| topics.contains(topic));
     let producers = run.snapshot.producers.iter().filter(writes_one);
     everything
         .with(topics.iter().map(|topic| explain::RunEntity::Topic((*topic).into())))
-        .with(consumers.filter_map(|consumer| consumer.group.clone().map(explain::RunEntity::Group)))
+        .with(consumers.filter_map(|consumer| consumer.group().cloned().map(explain::RunEntity::Group)))
         .with(producers.map(|producer| explain::RunEntity::Producer(producer.name.clone())))
 }
 

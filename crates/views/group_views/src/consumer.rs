@@ -73,7 +73,7 @@ fn draw(input: &Input<'_>) -> Picture {
         let detail = tr!("This view shows what the members of a consumer group have polled, processed and committed.");
         return marks::notice(input.size, tr!("There is no consumer group"), detail, group_offer(input));
     };
-    let audit = run.audit.caught_up(run.disks.evidence());
+    let audit = run.audit.caught_up(run.timeline().evidence());
     let runs = [Run { audit: &audit, ..*run }];
     let input = Input { runs: &runs, ..*input };
     let model = Model::new(input, group);

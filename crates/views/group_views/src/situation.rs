@@ -1,7 +1,7 @@
 //! What the group, timeline and consumer views take from the list of explanations.
 
 use audit::Harm;
-use engine::inspection::{Owner, TimerKind};
+use engine::snapshot::{Owner, TimerKind};
 use viewkit::explain::{RunEntity, Source};
 use viewkit::{Aspects, Explanation, Input, Kind, Outcome, Scope, Wait};
 
@@ -11,8 +11,8 @@ pub const HANDOVER: &[Kind] = &[Kind::Rebalancing, Kind::SlowCallback];
 /// The scope of a view that draws these groups, and the topics that they read in its first run.
 pub fn scope(input: &Input<'_>, groups: &[&str]) -> Scope {
     let mut subjects = Vec::from_iter(groups.iter().map(|group| RunEntity::Group((*group).into())));
-    let consumers = input.run().inspection().consumers.iter();
-    let members = consumers.filter(|consumer| consumer.group.as_deref().is_some_and(|group| groups.contains(&group)));
+    let consumers = input.run().snapshot.consumers.iter();
+    let members = consumers.filter(|consumer| consumer.group().is_some_and(|group| groups.contains(&&**group)));
     for (topic, _) in members.flat_map(|member| &member.topics) {
         let topic = RunEntity::Topic(topic.clone());
         if !subjects.contains(&topic) {

@@ -1,13 +1,15 @@
-//! Looks up the fields of messages and the causes of events by replaying a run.
+//! The logs and the history of a run, as views read them.
 
 use std::cell::{RefCell, RefMut};
 use std::collections::BTreeMap;
-use std::fmt;
 use std::rc::Rc;
 
 use engine::event::MessageView;
 use engine::{Event, EventKind, MessageDetails, Timeline};
 use run_stats::RunStats;
+
+use crate::explanations::Explainer;
+use crate::split_keys::KeyIndex;
 
 /// Messages whose fields are remembered.
 const REMEMBERED_MAX: usize = 2_000;
@@ -15,59 +17,68 @@ const REMEMBERED_MAX: usize = 2_000;
 const CAUSES_MAX: usize = 60;
 const SEARCHED_MAX: u64 = 50_000;
 
-/// Facts about a run that its events do not hold.
+/// A view's handle on the logs and the history of a run, which are too large for a snapshot.
 ///
-/// The lookups that replay the run are not part of the trait, so that only the views which use them download them.
-pub trait Archive {
-    /// The run, and what has been looked up in it so far.
-    fn source(&self) -> (&Timeline<RunStats>, &Lookups);
-}
-
-// Not a supertrait, for the same reason as with `Disks`.
-impl fmt::Debug for dyn Archive + '_ {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str("Archive")
-    }
-}
-
-/// A copy of a run that is made at the first lookup, and the results so far.
-#[derive(Clone, Debug, Default)]
-pub struct Lookups {
+/// Nothing is read until a view asks, and results are kept.
+#[derive(Clone, Debug)]
+pub struct Archive {
+    timeline: Timeline<RunStats>,
+    /// The copy on which lookups replay the run. It is made at the first lookup.
     copy: RefCell<Option<Timeline<RunStats>>>,
     details: RefCell<BTreeMap<u64, Rc<MessageDetails>>>,
     /// The index of the event that was last asked about, and its causes.
     causes: RefCell<Option<(u64, Vec<Event>)>>,
+    pub(crate) key_index: KeyIndex,
+    pub(crate) explainer: Explainer,
 }
 
-impl Lookups {
-    fn copy(&self, run: &Timeline<RunStats>) -> RefMut<'_, Timeline<RunStats>> {
-        RefMut::map(self.copy.borrow_mut(), |copy| copy.get_or_insert_with(|| run.clone()))
+impl Archive {
+    pub fn new(timeline: Timeline<RunStats>) -> Archive {
+        Archive {
+            timeline,
+            copy: RefCell::default(),
+            details: RefCell::default(),
+            causes: RefCell::default(),
+            key_index: KeyIndex::default(),
+            explainer: Explainer::default(),
+        }
     }
-}
 
-/// These replay the run, so ask only for what is on screen.
-impl dyn Archive + '_ {
-    /// The fields of a request or response. The engine knows them only in flight, so this goes to where it was sent.
+    /// The run at the moment of the picture.
+    pub fn timeline(&self) -> &Timeline<RunStats> {
+        &self.timeline
+    }
+
+    /// The run, for moving it to another moment. The kept explanations are dropped.
+    pub fn timeline_mut(&mut self) -> &mut Timeline<RunStats> {
+        self.explainer = Explainer::default();
+        &mut self.timeline
+    }
+
+    fn copy(&self) -> RefMut<'_, Timeline<RunStats>> {
+        RefMut::map(self.copy.borrow_mut(), |copy| copy.get_or_insert_with(|| self.timeline.clone()))
+    }
+
+    /// The fields of a request or response. The engine knows them only in flight, so this replays the run up to
+    /// where it was sent. Ask only for what is on screen.
     pub fn details(&self, message: &MessageView) -> Rc<MessageDetails> {
-        let (run, lookups) = self.source();
-        let mut known = lookups.details.borrow_mut();
+        let mut known = self.details.borrow_mut();
         if known.len() >= REMEMBERED_MAX {
             known.clear();
         }
         let look_up = || {
-            let mut copy = lookups.copy(run);
+            let mut copy = self.copy();
             copy.seek_moment(message.sent);
             Rc::new(copy.message_details(message.id).unwrap_or_default())
         };
         Rc::clone(known.entry(message.id).or_insert_with(look_up))
     }
 
-    /// What led to an event, the nearest cause first. It includes events that the view does not keep.
+    /// What led to an event, the nearest cause first. It replays the run to find events that the view does not keep.
     pub fn causes(&self, event: &Event) -> Vec<Event> {
-        let (run, lookups) = self.source();
-        let mut last = lookups.causes.borrow_mut();
+        let mut last = self.causes.borrow_mut();
         last.take_if(|(index, _)| *index != event.index);
-        last.get_or_insert_with(|| (event.index, causes(&mut lookups.copy(run), event))).1.clone()
+        last.get_or_insert_with(|| (event.index, causes(&mut self.copy(), event))).1.clone()
     }
 }
 

@@ -16,7 +16,7 @@ pub struct Trace<'a> {
     /// The kept past and the look-ahead, oldest first.
     pub events: &'a [Event],
     /// Looks up what the events do not hold.
-    pub archive: &'a dyn Archive,
+    pub archive: &'a Archive,
     /// The state at the end of the look-ahead.
     pub last: &'a Snapshot,
     /// What the view is about. Beats do not depend on the selection.

@@ -2,7 +2,7 @@
 
 use std::f32::consts::TAU;
 
-use engine::inspection::{Timer, TimerKind};
+use engine::snapshot::{Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::{Language, tr};
 use picture::{

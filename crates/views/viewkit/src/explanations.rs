@@ -1,22 +1,43 @@
-//! Gives a view the engine's inspection and the explanations of the moment that it draws.
+//! Gives a view the explanations of the moment that it draws.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use engine::Time;
-use engine::inspection::Inspection;
 use explain::{Explanation, Naming, Scope, Sources};
+use messages::Language;
 
 use crate::{Input, Run, Subject};
 
-impl<'a> Run<'a> {
-    /// What each client is doing, and which timers will end a wait.
-    pub fn inspection(&self) -> &'a Inspection {
-        self.explainer.inspection()
-    }
+/// The explanations of one moment that have been asked for.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Explainer {
+    /// A picture is measured and drawn with the same list, so the latest is kept.
+    latest: RefCell<Option<Answer>>,
+    /// The English list has its own place, because a translated picture uses it too, for its facts.
+    latest_english: RefCell<Option<Answer>>,
+}
 
+#[derive(Clone, Debug)]
+struct Answer {
+    scope: Scope,
+    language: Language,
+    explanations: Rc<[Explanation]>,
+}
+
+impl Run<'_> {
     /// What is going on within a scope, most important first, in the picture's names and the current language.
     pub fn explain(&self, subject: &Subject, scope: Scope) -> Rc<[Explanation]> {
-        self.explainer.explain(scope, self.sources(subject))
+        let explainer = &self.archive.explainer;
+        let language = Language::current();
+        let cache = if language.is_english() { &explainer.latest_english } else { &explainer.latest };
+        let mut latest = cache.borrow_mut();
+        if let Some(answer) = latest.as_ref().filter(|answer| answer.scope == scope && answer.language == language) {
+            return Rc::clone(&answer.explanations);
+        }
+        let explanations: Rc<[Explanation]> = explain::explain(self.sources(subject), &scope).into();
+        *latest = Some(Answer { scope, language, explanations: Rc::clone(&explanations) });
+        explanations
     }
 
     /// See [`explain::receipt`].
@@ -26,13 +47,7 @@ impl<'a> Run<'a> {
 
     fn sources<'b>(&'b self, subject: &'b Subject) -> Sources<'b> {
         let naming = Naming { labels: Some(&subject.labels), has_short_partitions: self.has_one_topic() };
-        Sources {
-            timeline: self.disks.timeline(),
-            snapshot: self.snapshot,
-            inspection: self.inspection(),
-            keys: self.key_index,
-            naming,
-        }
+        Sources { timeline: self.timeline(), snapshot: self.snapshot, keys: &self.archive.key_index, naming }
     }
 }
 

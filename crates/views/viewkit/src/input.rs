@@ -5,18 +5,16 @@ use std::rc::Rc;
 
 use audit::Audit;
 use engine::downtime::DowntimeTracker;
-use engine::{Event, KafkaError, Scenario, Snapshot, Time};
+use engine::{Duration, Event, KafkaError, Scenario, Snapshot, Time, Timeline};
 use explain::Scope;
 use messages::{Language, tr};
 use moves::actions;
 use moves::actions::Starts;
 use picture::{ItemId, Size};
-use run_stats::Routes;
+use run_stats::RunStats;
 
 use crate::archive::Archive;
 use crate::board::BoardState;
-use crate::disks::Disks;
-use crate::explainer::Explainer;
 use crate::key_styles::KeyStyles;
 use crate::leeway::Leeway;
 use crate::options::{HEADLINE, Options};
@@ -24,6 +22,8 @@ use crate::path::Path;
 use crate::sample::Sample;
 use crate::split_keys::{KeyIndex, SplitKeys};
 
+/// For how long after a command its error is shown.
+const REFUSAL_SHOWN: Duration = Duration::from_secs(12);
 /// What stands between the name and the target of a [live setting](crate::live).
 pub(crate) const TARGET_SEPARATOR: char = '@';
 
@@ -63,14 +63,12 @@ pub struct Run<'a> {
     /// With its settings applied. See also [`Subject::declares_added`].
     pub scenario: &'a Scenario,
     /// The state now, with the newest records of each partition. Share consumers are also among its consumers.
-    /// A sampled view gets neither.
+    /// A sampled view gets no records.
     pub snapshot: &'a Snapshot,
-    /// The brokers' log directories now. Nothing is read until a view asks.
-    pub disks: &'a dyn Disks,
+    /// The logs and the history.
+    pub archive: &'a Archive,
     /// The events that the view keeps, up to now, oldest first. The start of a long run is missing.
     pub past: &'a [Event],
-    /// Looks up what the events do not hold.
-    pub archive: &'a dyn Archive,
     /// The same for the look-ahead, which includes what the next steps of a lesson will do.
     pub future: &'a [Event],
     /// The state at the end of the look-ahead: reserve room for it.
@@ -85,17 +83,9 @@ pub struct Run<'a> {
     pub audit: &'a Audit,
     /// How each client was started.
     pub starts: &'a Starts,
-    /// Kafka's error, for a while after it has refused the user's latest action.
-    pub refusal: Option<&'a KafkaError>,
     /// What the user's actions up to now were about, latest first. A lesson's steps act for the user; a script does
     /// not.
     pub touched: &'a [ItemId],
-    /// How the partitions of keyed records were chosen.
-    pub routes: &'a Routes,
-    /// The cache behind [`Run::split_keys`].
-    pub key_index: &'a KeyIndex,
-    /// What is behind [`Run::inspection`] and [`Run::explain`].
-    pub explainer: &'a Explainer,
 }
 
 /// An earlier run to show changes against.
@@ -193,6 +183,22 @@ impl<'a> Input<'a> {
 }
 
 impl<'a> Run<'a> {
+    /// The run at the moment of the picture, for reading logs and configs.
+    pub fn timeline(&self) -> &'a Timeline<RunStats> {
+        self.archive.timeline()
+    }
+
+    /// Kafka's error, for a while after it has refused the user's latest action.
+    pub fn refusal(&self) -> Option<KafkaError> {
+        let timeline = self.timeline();
+        let commands = timeline.commands();
+        let number = commands.iter().rposition(|timed| timed.moment <= timeline.moment())?;
+        // A call that ends because its process was killed has not been refused.
+        let error = timeline.outcome(number as u64)?.error.filter(|error| error.error != "CLIENT_CRASHED");
+        let is_recent = timeline.now() <= commands[number].moment.time + REFUSAL_SHOWN;
+        if is_recent { error } else { None }
+    }
+
     /// What the lists of [`actions`] depend on.
     pub fn state(&self) -> actions::State<'a> {
         actions::State { snapshot: self.snapshot, last: self.last, starts: self.starts }
@@ -200,7 +206,8 @@ impl<'a> Run<'a> {
 
     /// The keys that are stored in more than one partition now.
     pub fn split_keys(&self) -> Rc<SplitKeys> {
-        self.key_index.split_keys(self.snapshot, self.disks.evidence(), self.routes)
+        let timeline = self.timeline();
+        self.archive.key_index.split_keys(self.snapshot, timeline.evidence(), timeline.observer().routes())
     }
 
     /// Whether the script has put a consumer at an offset, where it has yet to start reading. That is no fault.

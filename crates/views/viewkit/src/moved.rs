@@ -102,12 +102,12 @@ pub fn keys(input: &Input<'_>) -> Rc<Keys> {
         Some(Other::Earlier(baseline)) => &baseline.placements.keys,
         Some(Other::Beside(run)) => {
             run.split_keys();
-            run.key_index
+            &run.archive.key_index
         }
     };
     // Asking for the split keys brings an index up to date.
     input.run().split_keys();
-    input.run().key_index.compare(index)
+    input.run().archive.key_index.compare(index)
 }
 
 /// Compares the present owners of partitions with those that the other run has at the same time.

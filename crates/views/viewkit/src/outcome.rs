@@ -202,7 +202,7 @@ impl Outcome {
 
     /// Puts Kafka's error for the user's latest action in the detail line.
     fn mention_refusal(&mut self, run: &Run<'_>) {
-        if let Some(error) = run.refusal {
+        if let Some(error) = &run.refusal() {
             let wordings = [&error.to_string(), crate::sample::error_name(error)];
             self.replace_detail(wordings.map(|error| tr!("Refused with {error}")).into());
             self.has_refusal = true;

@@ -1,6 +1,6 @@
 //! What every view says about a consumer that is not simply reading, and about its part in the leading explanation.
 
-use engine::inspection::{ConsumerState, TimerKind};
+use engine::snapshot::{ConsumerState, TimerKind};
 use explain::{Color, Kind, RunEntity};
 use messages::tr;
 use picture::{Icon, ItemId, Tone};
@@ -44,7 +44,7 @@ impl Status {
 /// Returns the status of a consumer that has stopped or is in trouble, and `None` for one that polls.
 pub fn trouble(input: &Input<'_>, name: &str) -> Option<Status> {
     let run = input.run();
-    let state = run.inspection().consumer(name)?.state;
+    let state = run.snapshot.consumer(name)?.state;
     let refusal = run.audit.refusal_of(name);
     let error = run.snapshot.consumer(name).and_then(|consumer| consumer.error.as_ref());
 

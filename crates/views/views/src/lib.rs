@@ -21,8 +21,7 @@ pub use viewkit::options::{EXPLANATION, Headline, Options, SHOWN_RUN};
 pub use viewkit::terms::Term;
 pub use viewkit::why::{MORE, Question, WHY, run_titles};
 pub use viewkit::{
-    Archive, BOARD_ERROR, Baseline, Beat, BoardState, Countdown, Cue, DETAILS, Definition, Disks, Explainer, Fault,
-    Find, Input, KeyStyles, Lookups, Milestone, Press, Run, SIZE_MIN, Sample, Scope, Subject, Symptom, Trace,
-    as_sentence, causes, click, harm, header, labels, libraries, live, moved, offer_entry, path, split_keys, touched,
-    withhold_approval,
+    Archive, BOARD_ERROR, Baseline, Beat, BoardState, Countdown, Cue, DETAILS, Definition, Fault, Find, Input,
+    KeyStyles, Milestone, Press, Run, SIZE_MIN, Sample, Scope, Subject, Symptom, Trace, as_sentence, causes, click,
+    harm, header, labels, libraries, live, moved, offer_entry, path, split_keys, touched, withhold_approval,
 };

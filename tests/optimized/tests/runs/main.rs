@@ -9,6 +9,7 @@ mod buffers;
 mod causes;
 mod checkpoints;
 mod client_behavior;
+mod client_state;
 mod commit_epochs;
 mod consumer_protocol;
 mod consumers;

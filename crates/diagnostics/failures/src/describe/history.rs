@@ -114,7 +114,7 @@ impl History {
             self.facts.extend(fact.map(|fact| (run.now(), fact)));
         }
         for event in &run.events {
-            let fact = self.of_record(event).or_else(|| self.of_log(event, run)).or_else(|| self.of_group(event, run));
+            let fact = self.of_record(event).or_else(|| self.of_log(event, run)).or_else(|| self.of_group(event));
             self.facts.extend(fact.map(|fact| (run.now(), fact)));
         }
         // Update this list last, because an election is compared with the replicas that were eligible before it.
@@ -219,7 +219,7 @@ impl History {
         }
     }
 
-    fn of_group(&self, event: &Event, run: &FaultRun) -> Option<Fact> {
+    fn of_group(&self, event: &Event) -> Option<Fact> {
         let is_own = |partition: &TopicPartition| *partition == self.harmed.partition;
         let is_consumer =
             |node: &NodeId| matches!(node, NodeId::Consumer { name } if self.consumer.as_ref() == Some(name));

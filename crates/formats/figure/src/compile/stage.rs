@@ -83,7 +83,7 @@ impl<'a> ActionCompiler<'a> {
                 )
             }
             (Verb::Restart, Role::Consumer) => {
-                let snapshot = actions::with_share_members(simulation.snapshot(0));
+                let snapshot = simulation.snapshot(0).with_share_members();
                 Vec::from_iter(snapshot.consumers.iter().rfind(|it| &*it.name == name).and_then(actions::stop_consumer))
             }
             (Verb::Restart, Role::Broker) => {
@@ -134,7 +134,7 @@ impl<'a> ActionCompiler<'a> {
             (Role::Consumer, Verb::SlowDown | Verb::SpeedUp | Verb::Rewind | Verb::SeekToEnd)
                 if !infers && act.options.0.is_empty() =>
             {
-                let snapshot = &actions::with_share_members(simulation.snapshot(0));
+                let snapshot = &simulation.snapshot(0).with_share_members();
                 commands_of(does, actions::consumer(State { snapshot, last: snapshot, starts: &cursor.starts }, name))
             }
             (_, Verb::CutLink | Verb::SlowLink | Verb::HealLink) => links(ids(act.options.of_action().brokers)),

@@ -10,6 +10,7 @@ use messages::tr;
 use super::Account;
 use crate::aspects::Aspects;
 use crate::explanation::RunEntity;
+use crate::find::Find;
 use crate::run::RunFacts;
 
 pub fn account(run: &RunFacts<'_>, event: &Event, command: &Command) -> Option<Account> {
@@ -90,7 +91,7 @@ fn of_consumer(run: &RunFacts<'_>, event: &Event, command: &Command) -> Option<A
     let called = |method: &str| Account::plain(tr!("{consumer} called {method}()"));
     let account = match command {
         Command::StopPoll { .. } => {
-            let is_member = run.inspection.consumer(name).is_some_and(|own| own.is_subscribed);
+            let is_member = run.snapshot.consumer(name).is_some_and(|own| own.is_subscribed);
             let note = tr!("It still sends heartbeats, so it stays in the group and keeps its partitions.");
             Account::fault(tr!("{consumer} stopped polling")).noting(if is_member { note } else { "" })
         }
@@ -120,7 +121,7 @@ fn of_consumer(run: &RunFacts<'_>, event: &Event, command: &Command) -> Option<A
         _ => return Some(Account::plain(tr!("{client} started", client = consumer))),
     };
     // A librdkafka producer can stop polling too.
-    Some(if run.inspection.consumer(name).is_some() { account.of_consumer(name) } else { account.of_producer(name) })
+    Some(if run.snapshot.consumer(name).is_some() { account.of_consumer(name) } else { account.of_producer(name) })
 }
 
 fn has_run_before(run: &RunFacts<'_>, consumer: &str) -> bool {

@@ -2,8 +2,7 @@
 
 use engine::event::{LinkState, Name};
 use engine::group::{ClientMemberState, GroupEvent};
-use engine::inspection::{Owner, TimerKind};
-use engine::snapshot::{BrokerState, ProducerSnapshot};
+use engine::snapshot::{BrokerState, Owner, ProducerSnapshot, TimerKind};
 use engine::transaction::{ClientState, TransactionEvent};
 use engine::{Command, Event, EventKind, NodeId};
 
@@ -75,7 +74,7 @@ impl<'a> RunFacts<'a> {
     /// The fault that keeps a broker from leading or following now.
     pub fn broker_fault(&self, id: u32) -> Option<&'a Event> {
         let broker = self.broker(id)?;
-        let has_no_session = self.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(id)).is_some();
+        let has_no_session = self.snapshot.timer(TimerKind::BrokerSession, &Owner::Broker(id)).is_some();
         if matches!(broker.state, BrokerState::Stopped | BrokerState::Paused) || has_no_session {
             return self.broker_outage(id);
         }

@@ -1,13 +1,13 @@
 //! Explains what has just happened in a group: a finished rebalance, a restart without one, or a consumer's error.
 
 use engine::group::{GroupEvent, GroupState};
-use engine::inspection::ConsumerState;
 use engine::share::{ArchiveReason, ShareEvent};
-use engine::snapshot::GroupSnapshot;
+use engine::snapshot::{ConsumerState, GroupSnapshot};
 use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
 
 use crate::explanation::{Color, Explanation, RunEntity};
+use crate::find::Find;
 use crate::kind::{Kind, Source};
 use crate::origins::{deletion, disruption};
 use crate::rebalance::{self, Rebalance};
@@ -85,7 +85,7 @@ fn static_restart(run: &RunFacts<'_>, group: &GroupSnapshot, rebalance: Option<&
         _ => None,
     })?;
     let outage = run.client_outage(name)?;
-    let is_back = run.inspection.consumer(name)?.state == ConsumerState::Running;
+    let is_back = run.snapshot.consumer(name)?.state == ConsumerState::Running;
     // A rebalance that was already under way when the member left changes its partitions too.
     let overlaps = |rebalance: &Rebalance<'_>| {
         let was_under_way = rebalance.trigger.is_some_and(|trigger| trigger.moment.time < outage.moment.time)
@@ -135,7 +135,7 @@ fn commit_failed(run: &RunFacts<'_>, event: &Event) -> Option<Explanation> {
         // The next commit tries again, and whatever keeps the coordinator from answering is the story.
         explanation.source = Source::Routine;
     }
-    let group = run.inspection.consumer(name).and_then(|consumer| consumer.group.as_ref());
+    let group = run.snapshot.consumer(name).and_then(|consumer| consumer.group());
     explanation.subjects.extend(group.map(RunEntity::group));
     let reason = match group.filter(|_| is_about_membership) {
         Some(group) => disruption(&run.before(event), group, &mut explanation),
@@ -182,7 +182,7 @@ fn share_event(run: &RunFacts<'_>, event: &Event) -> Option<Explanation> {
     explanation.about(RunEntity::group(&range.group)).about(RunEntity::Partition(range.partition.clone()));
     match member.and_then(|member| run.consumer_with_id(member)) {
         Some(name) => {
-            let is_running = run.inspection.consumer(name).is_some_and(|own| own.state == ConsumerState::Running);
+            let is_running = run.snapshot.consumer(name).is_some_and(|own| own.state == ConsumerState::Running);
             let outage = if is_running { None } else { run.client_outage(name).or_else(|| run.poll_fault(name)) };
             explanation.because_of(
                 run.cause(outage),

@@ -21,10 +21,6 @@ pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     }
 }
 
-fn name_of<'a>(run: &RunFacts<'a>, member: &GroupMemberSnapshot) -> Option<&'a Name> {
-    Some(&run.inspection.member(&member.member)?.consumer)
-}
-
 fn blame_assignor(group: &GroupSnapshot, member: &Name, explanation: &mut Explanation) {
     let config =
         if group.group_type == GroupType::Classic { "partition.assignment.strategy" } else { "group.remote.assignor" };
@@ -40,7 +36,7 @@ fn explain_range(explanation: &mut Explanation) {
 fn idle(run: &RunFacts<'_>, state: &GroupSnapshot) -> Option<Explanation> {
     let partitions: usize = state.members.iter().map(|member| member.assigned.len()).sum();
     let idle = state.members.iter().filter(|member| member.assigned.is_empty() && partitions > 0);
-    let idle: Vec<&Name> = idle.filter_map(|member| name_of(run, member)).collect();
+    let idle: Vec<&Name> = idle.filter_map(|member| member.consumer.as_ref()).collect();
     let first = *idle.first()?;
     let count = idle.len();
     let consumers = if count == 1 { run.title(first) } else { run.labels(&idle) };
@@ -73,7 +69,7 @@ fn uneven(run: &RunFacts<'_>, group: &GroupSnapshot) -> Option<Explanation> {
     if most <= fewest + 1 {
         return None;
     }
-    let names = [name_of(run, busiest)?, name_of(run, lightest)?];
+    let names = [busiest.consumer.as_ref()?, lightest.consumer.as_ref()?];
     let headline = tr!(
         "{consumer} has {most} partitions, and {other} only {fewest}",
         consumer = run.title(names[0]),
@@ -108,7 +104,7 @@ fn whole_topic(run: &RunFacts<'_>, group: &GroupSnapshot) -> Option<Explanation>
     let (state, owner) =
         owned.max_by_key(|(topic, _)| topic.partitions.iter().map(|own| own.record_count).sum::<u64>())?;
 
-    let name = name_of(run, owner)?;
+    let name = owner.consumer.as_ref()?;
     let headline = tr!("{consumer} has every partition of {topic}", consumer = run.title(name), topic = state.name);
     let mut explanation = Explanation::new(Kind::UnevenAssignment, Color::Neutral, headline);
     let assignor = &group.assignor;

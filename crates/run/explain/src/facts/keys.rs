@@ -22,7 +22,7 @@ const SUBJECTS_MAX: usize = 32;
 
 impl RunFacts<'_> {
     pub fn split_keys(&self) -> Rc<SplitKeys> {
-        self.keys.split_keys(self.snapshot, self.evidence, self.timeline.observer().routes())
+        self.keys.split_keys(self.snapshot, self.timeline.evidence(), self.timeline.observer().routes())
     }
 
     /// The arrival of a record as a step in a chain.
@@ -114,8 +114,8 @@ pub(crate) fn split(run: &RunFacts<'_>, wanted: Option<&str>) -> Option<Explanat
 fn add_reason(run: &RunFacts<'_>, key: &SplitKey, records: [&Record; 2], explanation: &mut Explanation) -> String {
     let [first, second] = records;
     let owner = RunEntity::producer(&second.producer);
-    let sender = run.evidence.sender(second.id);
-    let partitioner = match sender.as_ref().is_some_and(|sender| sender.is_librdkafka) {
+    let sender = run.timeline.evidence().sender(second.id);
+    let partitioner = match sender.is_some_and(|sender| sender.is_librdkafka()) {
         true => "partitioner",
         false => "partitioner.class",
     };
@@ -134,7 +134,7 @@ fn add_reason(run: &RunFacts<'_>, key: &SplitKey, records: [&Record; 2], explana
                 // Translators: {one} and {other} are producers.
                 return tr!("{one} and {other} now hash keys alike, but stored records do not move.");
             }
-            let hashes = records.map(|record| hash_name(run.evidence.sender(record.id)?.client));
+            let hashes = records.map(|record| hash_name(run.timeline.evidence().sender(record.id)?.rules));
             match hashes {
                 [Some(old_hash), Some(new_hash)] if old_hash != new_hash => {
                     tr!("{after} hashes keys with {new_hash}, and {before} with {old_hash}.")
@@ -170,7 +170,7 @@ fn hash_alike(run: &RunFacts<'_>, records: [&Record; 2]) -> bool {
 
 /// Whether a record's producer has been restarted with the rule for keys that it had when it sent that record.
 fn hashes_as_before(run: &RunFacts<'_>, record: &Record) -> bool {
-    let then = run.evidence.sender(record.id).map(|sender| sender.client.key_rule);
+    let then = run.timeline.evidence().sender(record.id).map(|sender| sender.rules.key_rule);
     let now = run.snapshot.producer(&record.producer).and_then(|producer| partitioner::client(&producer.client));
     matches!(then, Some(KeyRule::Hash { .. })) && then == now.map(|client| client.key_rule)
 }
@@ -198,15 +198,18 @@ fn concentrated(run: &RunFacts<'_>, topic: &TopicSnapshot) -> Option<Explanation
         return None;
     }
     let at = name(fullest.partition);
-    let records = crate::record_count(run.evidence, &at, fullest);
-    let total: u64 =
-        topic.partitions.iter().map(|state| crate::record_count(run.evidence, &name(state.partition), state)).sum();
+    let records = crate::record_count(run.timeline.evidence(), &at, fullest);
+    let total: u64 = topic
+        .partitions
+        .iter()
+        .map(|state| crate::record_count(run.timeline.evidence(), &name(state.partition), state))
+        .sum();
     let last = fullest.log_end_offset.checked_sub(1)?;
     let record = [last, last.saturating_sub(1)]
         .into_iter()
         .filter_map(|offset| run.record_at(&at, offset))
         .find(|it| it.internal.is_none())?;
-    let sender = run.evidence.sender(record.id)?;
+    let sender = run.timeline.evidence().sender(record.id)?;
 
     let partition = run.partition_name(&at);
     let headline = match records == total {
@@ -240,7 +243,7 @@ fn concentrated(run: &RunFacts<'_>, topic: &TopicSnapshot) -> Option<Explanation
             .because_both(&share, tr!("One key always goes to the same partition."))
             .about(RunEntity::Key(Rc::clone(key)));
     } else if record.key.is_none() {
-        add_keyless_rule(sender.client, RunEntity::producer(&sender.name), &mut explanation)?;
+        add_keyless_rule(sender.rules, RunEntity::producer(&sender.name), &mut explanation)?;
     } else if matches!(run.timeline.observer().routes().of(&topic.name, &record), Route::Hashed { .. }) {
         explanation.kind = Kind::HotKey;
         explanation.lesson = explanation.kind.lesson();

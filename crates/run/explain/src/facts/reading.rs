@@ -2,8 +2,7 @@
 
 use engine::event::TopicPartition;
 use engine::group::GroupEvent;
-use engine::inspection::{ConsumerInspection, ConsumerState};
-use engine::snapshot::{ConsumerSnapshot, GroupOffsetsSnapshot, ReadRecord};
+use engine::snapshot::{ConsumerSnapshot, ConsumerState, GroupOffsetsSnapshot, ReadRecord};
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Command, Duration, EventKind};
 use messages::{tr, trn};
@@ -19,7 +18,7 @@ use crate::run::RunFacts;
 const MARKER_LAG_AFTER: Duration = Duration::from_secs(10);
 
 pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
-    let consumers = &run.inspection.consumers;
+    let consumers = &run.snapshot.consumers;
     // Records that are gone matter more than the pause that let it happen.
     found.splice(..0, consumers.iter().find_map(|consumer| deleted_unread(run, consumer)));
     let mut running = consumers.iter().rev().filter(|consumer| consumer.state.is_alive());
@@ -30,15 +29,15 @@ pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     }
 }
 
-fn started_late(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
-    let group = consumer.group.as_ref().filter(|_| consumer.starts_at_end || consumer.is_share)?;
+fn started_late(run: &RunFacts<'_>, consumer: &ConsumerSnapshot) -> Option<Explanation> {
+    let group = consumer.group().filter(|_| consumer.starts_at_end || consumer.is_share())?;
     let records = Some(run.audit.before_start(group)).filter(|records| *records > 0)?;
     // After a seek or a reset of its offsets, the group is where somebody wanted it to be.
     let chosen = run.latest_command(&|command| match command {
         Command::Seek { consumer: name, .. }
         | Command::SeekToBeginning { consumer: name, .. }
         | Command::SeekToEnd { consumer: name, .. } => {
-            run.inspection.consumer(name).is_some_and(|own| own.group == consumer.group)
+            run.snapshot.consumer(name).is_some_and(|own| own.group() == consumer.group())
         }
         Command::AlterConsumerGroupOffsets { group: own, .. } | Command::AlterShareGroupOffsets { group: own, .. } => {
             **own == **group
@@ -52,7 +51,7 @@ fn started_late(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Exp
     let reader = run.label(group);
     let headline = trn!(records, "{reader} will not read {records} record", "{reader} will not read {records} records");
     let mut explanation = Explanation::new(Kind::StartedLate, Color::Amber, headline);
-    let config = if consumer.is_share { "share.auto.offset.reset" } else { "auto.offset.reset" };
+    let config = if consumer.is_share() { "share.auto.offset.reset" } else { "auto.offset.reset" };
     explanation.or(&trn!(records, "{records} record left unread", "{records} records left unread")).counting(records);
     explanation
         .because(&tr!("It had no committed offset, and {config} is latest, so it started at the end of the log."));
@@ -73,21 +72,21 @@ fn started_late(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Exp
     explanation.caused_by(end.map(|end| Cause::of_event(end, assigned)));
     explanation.decided_by(
         config,
-        Some(if consumer.is_share { RunEntity::group(group) } else { RunEntity::consumer(&consumer.name) }),
+        Some(if consumer.is_share() { RunEntity::group(group) } else { RunEntity::consumer(&consumer.name) }),
     );
     Some(explanation)
 }
 
 /// Explains records that were deleted ahead of a consumer which has not fetched since.
-fn deleted_unread(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
+fn deleted_unread(run: &RunFacts<'_>, consumer: &ConsumerSnapshot) -> Option<Explanation> {
     if !matches!(consumer.state, ConsumerState::NotPolling | ConsumerState::Frozen) {
         return None;
     }
     let gap = |(partition, position): &(TopicPartition, u64)| {
         run.state_of(partition).map_or(0, |state| state.log_start_offset.saturating_sub(*position))
     };
-    let (partition, _) = consumer.positions.iter().find(|position| gap(position) > 0)?;
-    let records: u64 = consumer.positions.iter().map(gap).sum();
+    let (partition, _) = &consumer.known_positions().find(|position| gap(position) > 0)?;
+    let records: u64 = consumer.known_positions().map(|position| gap(&position)).sum();
 
     let headline = trn!(records, "{records} record deleted unread", "{records} records deleted unread");
     let mut explanation = Explanation::new(Kind::DeletedUnread, Color::Amber, headline);

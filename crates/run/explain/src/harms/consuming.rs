@@ -3,12 +3,13 @@
 use audit::Finding;
 use engine::event::{Name, TopicPartition};
 use engine::group::GroupEvent;
-use engine::inspection::CommitTiming;
 use engine::share::ShareEvent;
+use engine::snapshot::CommitTiming;
 use engine::{Event, EventKind, Time};
 use messages::tr;
 
 use crate::explanation::{Explanation, RunEntity};
+use crate::find::Find;
 use crate::origins::{deletion, disruption, interruption};
 use crate::run::RunFacts;
 
@@ -18,7 +19,7 @@ pub fn reprocessed(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Expl
     let Some(member) = members.first() else { return };
     let owner = Some(RunEntity::consumer(&member.name));
 
-    if member.is_share {
+    if member.is_share() {
         let returned = latest!(
             run,
             EventKind::Share(
@@ -103,7 +104,7 @@ pub fn skipped(run: &RunFacts<'_>, finding: &Finding, since: Time, explanation: 
     }
 
     // A record that was committed but not processed is skipped as soon as its consumer is gone.
-    let interrupted = interruption(run, group).and_then(|(event, name)| Some((event, run.inspection.consumer(name)?)));
+    let interrupted = interruption(run, group).and_then(|(event, name)| Some((event, run.snapshot.consumer(name)?)));
     let commits_early = |commits| matches!(commits, CommitTiming::BeforeProcessing | CommitTiming::InBackground);
     if let Some((event, consumer)) = interrupted
         && (event.moment.time == since || (commits_early(consumer.commits) && !member.starts_at_end))

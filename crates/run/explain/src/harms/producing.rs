@@ -1,7 +1,7 @@
 //! The causes of the harms that happen on the way into a log: loss, duplication and reordering.
 
 use audit::Finding;
-use engine::inspection::ProducerInspection;
+use engine::scenario::ProducerPlan;
 use engine::{Event, EventKind, NodeId};
 use messages::tr;
 
@@ -12,8 +12,8 @@ use crate::find::Find;
 use crate::origins::{disruption, provocation};
 use crate::run::RunFacts;
 
-fn sender(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation) -> Option<ProducerInspection> {
-    let sender = run.evidence.sender(finding.record.as_ref()?.id)?;
+fn sender<'a>(run: &RunFacts<'a>, finding: &Finding, explanation: &mut Explanation) -> Option<&'a ProducerPlan> {
+    let sender = run.timeline.evidence().sender(finding.record.as_ref()?.id)?;
     explanation.about(RunEntity::producer(&sender.name));
     Some(sender)
 }
@@ -21,7 +21,7 @@ fn sender(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation) 
 pub fn lost(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation) {
     let sender = sender(run, finding, explanation);
     let topic = Some(RunEntity::Topic(finding.partition.topic.clone()));
-    let weak_sender = sender.as_ref().filter(|sender| sender.acks != -1);
+    let weak_sender = sender.filter(|sender| sender.settings.acks.number() != -1);
     let replicas = run.state_of(&finding.partition).map_or(&[][..], |state| &state.replicas);
 
     // With acks=0, a record can be lost without ever reaching a log.
@@ -40,7 +40,7 @@ pub fn lost(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation
     let wiped = latest!(
         run,
         EventKind::BrokerStopped { broker, .. }
-            if replicas.contains(broker) && run.evidence.is_ephemeral(*broker)
+            if replicas.contains(broker) && run.timeline.evidence().is_ephemeral(*broker)
     );
     let elected =
         latest!(run, EventKind::LeaderElected { partition, leader_epoch: 1.., .. } if *partition == finding.partition);
@@ -62,7 +62,7 @@ pub fn lost(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation
         }
         (Some(Election { previous: Some(broker), .. }), Some(sender)) => {
             let producer = run.label(&sender.name);
-            let acks = sender.acks;
+            let acks = sender.settings.acks.number();
             let outage = run.cause(run.broker_outage(*broker)).map(|cause| cause.sentence()).unwrap_or_default();
             explanation.because_both(&tr!("{producer} uses acks={acks}, and only the leader had the data."), &outage);
             explanation.because(&tr!("{producer} uses acks={acks}."));
@@ -107,15 +107,15 @@ pub fn duplicated(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Expla
     let was_retried =
         latest!(run, EventKind::BatchRetried { batch, .. } if batch.records.iter().any(|record| Some(record.id) == id));
 
-    if !sender.is_idempotent
+    if !sender.settings.is_idempotent
         && (was_retried.is_some() || application.is_none())
         && retry(run, &sender.name, finding, explanation).is_some()
     {
         explanation.because(&tr!("{producer} retried a batch that was already stored, and enable.idempotence is off."));
         explanation.because(tr!("A retry without idempotence wrote it again.")).decided_by("enable.idempotence", owner);
-    } else if let Some(consumer) = application.and_then(|name| run.inspection.consumer(name)) {
+    } else if let Some(consumer) = application.and_then(|name| run.snapshot.consumer(name)) {
         explanation.about(RunEntity::consumer(&consumer.name));
-        let group = consumer.group.as_ref().unwrap_or(&consumer.name);
+        let group = consumer.group().unwrap_or(&consumer.name);
         let disruption = disruption(run, group, explanation);
         let is_transactional = run.snapshot.producer(&sender.name).is_some_and(|own| own.transactional_id.is_some());
         let rule = tr!("Without a transaction, the output was written before the offsets were committed.");
@@ -136,7 +136,7 @@ pub fn reordered(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explan
     let key = finding.record.as_ref().and_then(|record| record.key_text.as_deref());
 
     // A retry changes the order in the log, and not that in which a group processes the log.
-    if let Some(sender) = sender.as_ref().filter(|sender| !sender.is_idempotent && finding.group.is_none())
+    if let Some(sender) = sender.filter(|sender| !sender.settings.is_idempotent && finding.group.is_none())
         && retry(run, &sender.name, finding, explanation).is_some()
     {
         let owner = RunEntity::producer(&sender.name);

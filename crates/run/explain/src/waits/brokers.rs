@@ -1,8 +1,7 @@
 //! Explains partitions that cannot be read or written, and the replicas that a leader waits for.
 
 use engine::event::TopicPartition;
-use engine::inspection::{Owner, TimerKind};
-use engine::snapshot::PartitionSnapshot;
+use engine::snapshot::{Owner, PartitionSnapshot, TimerKind};
 use engine::{Event, EventKind, NodeId};
 use messages::{tr, trn};
 
@@ -55,7 +54,7 @@ pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
 
 fn trouble(run: &RunFacts<'_>, partition: &TopicPartition, state: &PartitionSnapshot) -> Option<Kind> {
     let Some(leader) = state.leader else { return Some(Kind::Offline) };
-    let has_no_session = run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(leader)).is_some();
+    let has_no_session = run.snapshot.timer(TimerKind::BrokerSession, &Owner::Broker(leader)).is_some();
     let is_isolated = run.is_cut(&NodeId::Broker { id: leader }, &NodeId::Controller);
     let is_held_up = || run.appended(partition, state.high_watermark).is_some_and(|at| run.is_long_ago(at.time));
     Some(if !run.is_up(leader) || (has_no_session && !is_isolated) {
@@ -87,7 +86,7 @@ fn topic_of(troubled: &Troubled<'_>) -> Option<RunEntity> {
 }
 
 fn add_waiting_producers(run: &RunFacts<'_>, partitions: &[TopicPartition], explanation: &mut Explanation) {
-    for (producer, partition, _) in run.audit.unacknowledged(run.evidence) {
+    for (producer, partition, _) in run.audit.unacknowledged(run.timeline.evidence()) {
         if partitions.contains(&partition) {
             explanation.holding_up(RunEntity::Producer(producer));
         }
@@ -120,7 +119,7 @@ fn failing_leader(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation {
         consequence = tr!("No new leader can be elected without an active controller.");
     }
     explanation.because_of(run.cause(run.broker_fault(broker)), consequence).blocked_by(RunEntity::Broker(broker));
-    run.ends_with(&mut explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
+    run.ends_with(&mut explanation, run.snapshot.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
     explanation
 }
 
@@ -229,7 +228,7 @@ fn awaiting_follower(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation
     explanation
         .because_of(run.cause(fault), tr!("While that follower is in the ISR, it holds back the high watermark."));
     explanation.counting(records).blocked_by(RunEntity::Broker(broker));
-    let timer = run.inspection.timers.iter().find(|timer| timer.owner == Owner::Broker(broker));
+    let timer = run.snapshot.timers.iter().find(|timer| timer.owner == Owner::Broker(broker));
     run.ends_with(&mut explanation, timer);
     explanation.decided_by("replica.lag.time.max.ms", None);
     explanation
@@ -250,7 +249,8 @@ fn reassigning(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation {
         .caused_by(run.cause(latest!(run, EventKind::ReassignmentStarted { partition, .. } if partition == moved)));
     let Some(&AwaitedReplica { broker, is_new, fault, .. }) = replica else { return explanation };
 
-    let is_throttled = is_new && run.evidence.replica(broker, moved).is_some_and(|replica| replica.follower_throttled);
+    let is_throttled =
+        is_new && run.timeline.evidence().replica(broker, moved).is_some_and(|replica| replica.follower_throttled);
     let progress = if fault.is_some() || !is_new {
         let partition = run.partition_name(moved);
         tr!("The reassignment of {partition} cannot finish until broker {broker} is in sync.")

@@ -1,9 +1,8 @@
 //! Explains records that a working group has not read: paused partitions, a cut link, a backlog or no consumer at all.
 
 use engine::event::{Name, TopicPartition};
-use engine::inspection::{ConsumerInspection, ConsumerState};
 use engine::share::RecordState;
-use engine::snapshot::InFlightRecord;
+use engine::snapshot::{ConsumerSnapshot, ConsumerState, InFlightRecord};
 use engine::{Command, NodeId};
 use messages::{tr, trn};
 
@@ -13,7 +12,7 @@ use crate::kind::Kind;
 use crate::run::RunFacts;
 
 pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
-    let running = run.inspection.consumers.iter().filter(|consumer| consumer.state == ConsumerState::Running);
+    let running = run.snapshot.consumers.iter().filter(|consumer| consumer.state == ConsumerState::Running);
     found.extend(running.clone().find_map(|consumer| paused(run, consumer)));
     if !run.snapshot.links.is_empty() {
         found.extend(running.clone().find_map(|consumer| cut_off(run, consumer)));
@@ -39,8 +38,8 @@ impl<'a> RunFacts<'a> {
     /// The groups, and the consumers that have no group.
     pub fn readers(&self) -> Vec<&'a Name> {
         let mut readers = Vec::new();
-        for consumer in &self.inspection.consumers {
-            let reader = consumer.group.as_ref().unwrap_or(&consumer.name);
+        for consumer in &self.snapshot.consumers {
+            let reader = consumer.group().unwrap_or(&consumer.name);
             if !readers.contains(&reader) {
                 readers.push(reader);
             }
@@ -49,24 +48,20 @@ impl<'a> RunFacts<'a> {
     }
 }
 
-fn about_consumer(consumer: &ConsumerInspection, explanation: &mut Explanation) {
-    explanation
-        .about(RunEntity::consumer(&consumer.name))
-        .subjects
-        .extend(consumer.group.as_ref().map(RunEntity::group));
+fn about_consumer(consumer: &ConsumerSnapshot, explanation: &mut Explanation) {
+    explanation.about(RunEntity::consumer(&consumer.name)).subjects.extend(consumer.group().map(RunEntity::group));
 }
 
-fn paused_partitions<'a>(run: &RunFacts<'a>, consumer: &ConsumerInspection) -> &'a [TopicPartition] {
-    let membership = run.snapshot.consumer(&consumer.name).and_then(|client| client.membership.as_ref());
-    membership.map_or(&[], |membership| &membership.paused)
+fn paused_partitions(consumer: &ConsumerSnapshot) -> &[TopicPartition] {
+    consumer.membership.as_ref().map_or(&[], |membership| &membership.paused)
 }
 
-fn paused(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explanation> {
-    let paused = Some(paused_partitions(run, own)).filter(|paused| !paused.is_empty())?;
+fn paused(run: &RunFacts<'_>, own: &ConsumerSnapshot) -> Option<Explanation> {
+    let paused = Some(paused_partitions(own)).filter(|paused| !paused.is_empty())?;
     // An application that polls ahead pauses its partitions by itself, for a moment.
     let call = latest_command!(run, Command::Pause { consumer, .. } if **consumer == *own.name)?;
-    let positions = own.positions.iter().filter(|(partition, _)| paused.contains(partition));
-    let records: u64 = positions.map(|(partition, position)| run.unread(partition, *position)).sum();
+    let positions = own.known_positions().filter(|(partition, _)| paused.contains(partition));
+    let records: u64 = positions.map(|(partition, position)| run.unread(&partition, position)).sum();
 
     let headline = tr!(
         "{consumer} has paused {partitions}",
@@ -91,15 +86,14 @@ fn paused(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explanation> {
     Some(explanation)
 }
 
-fn is_unreachable(run: &RunFacts<'_>, consumer: &ConsumerInspection, partition: &TopicPartition) -> bool {
+fn is_unreachable(run: &RunFacts<'_>, consumer: &ConsumerSnapshot, partition: &TopicPartition) -> bool {
     let leader = run.state_of(partition).and_then(|state| state.leader);
     leader.is_some_and(|id| run.is_cut(&NodeId::Consumer { name: consumer.name.clone() }, &NodeId::Broker { id }))
 }
 
-fn cut_off(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explanation> {
-    let owned = own.positions.iter().map(|(partition, _)| partition);
-    let partitions: Vec<TopicPartition> =
-        owned.filter(|partition| is_unreachable(run, own, partition)).cloned().collect();
+fn cut_off(run: &RunFacts<'_>, own: &ConsumerSnapshot) -> Option<Explanation> {
+    let owned = own.known_positions().map(|(partition, _)| partition);
+    let partitions: Vec<TopicPartition> = owned.filter(|partition| is_unreachable(run, own, partition)).collect();
     let leader = NodeId::Broker { id: run.state_of(partitions.first()?)?.leader? };
     let headline = tr!(
         "{consumer} cannot fetch {partitions}",
@@ -117,7 +111,7 @@ fn cut_off(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explanation> 
     Some(explanation)
 }
 
-fn missing_topic(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explanation> {
+fn missing_topic(run: &RunFacts<'_>, own: &ConsumerSnapshot) -> Option<Explanation> {
     let (topic, _) = own.topics.iter().find(|(topic, _)| run.snapshot.topic(topic).is_none())?;
     if !run.is_long_ago(engine::Time::ZERO) {
         return None;
@@ -125,7 +119,7 @@ fn missing_topic(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explana
     let headline = tr!("{consumer} is waiting for {topic}, which does not exist", consumer = run.title(&own.name));
     let mut explanation = Explanation::new(Kind::MissingTopic, Color::Amber, headline);
     // A subscription may well name a topic that is created later.
-    if !own.positions.is_empty() {
+    if own.has_position() {
         explanation.color = Color::Neutral;
         explanation.source = crate::Source::Fact;
     }
@@ -137,21 +131,20 @@ fn missing_topic(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explana
 }
 
 /// The records that a consumer could read but has not, leaving out those that have only just arrived.
-fn unread(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> u64 {
+fn unread(run: &RunFacts<'_>, consumer: &ConsumerSnapshot) -> u64 {
     let mut records = 0;
-    for (partition, position) in &consumer.positions {
-        let Some(state) = run.state_of(partition).filter(|state| *position < state.high_watermark) else { continue };
-        let is_committed_only = run.snapshot.consumer(&consumer.name).is_some_and(|client| client.is_read_committed);
-        let end = if is_committed_only { state.last_stable_offset } else { state.high_watermark };
+    for (partition, position) in consumer.known_positions() {
+        let Some(state) = run.state_of(&partition).filter(|state| position < state.high_watermark) else { continue };
+        let end = if consumer.is_read_committed { state.last_stable_offset } else { state.high_watermark };
         // Each of these has an explanation of its own.
-        let is_held_up = paused_partitions(run, consumer).contains(partition)
-            || is_unreachable(run, consumer, partition)
+        let is_held_up = paused_partitions(consumer).contains(&partition)
+            || is_unreachable(run, consumer, &partition)
             || !state.leader.is_some_and(|leader| run.is_up(leader));
-        let has_waited = run.appended(partition, *position).is_some_and(|at| run.is_long_ago(at.time));
+        let has_waited = run.appended(&partition, position).is_some_and(|at| run.is_long_ago(at.time));
         if let Some(log) =
-            run.log(partition).filter(|_| !is_held_up && (has_waited || consumer.unprocessed_count() > 1))
+            run.log(&partition).filter(|_| !is_held_up && (has_waited || consumer.unprocessed_count() > 1))
         {
-            records += crate::logs::records_between(log, *position, end);
+            records += crate::logs::records_between(log, position, end);
         }
     }
     records
@@ -188,12 +181,12 @@ fn waits_for_bytes(run: &RunFacts<'_>, name: &Name) -> bool {
     spec.and_then(|spec| spec.configs.get("fetch.min.bytes")).is_some_and(|bytes| bytes != "1")
 }
 
-fn behind(run: &RunFacts<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
+fn behind(run: &RunFacts<'_>, reader: &Name, members: &[&ConsumerSnapshot]) -> Option<Explanation> {
     let running = members.iter().filter(|member| member.state == ConsumerState::Running);
     let mut backlogs: Vec<_> =
         running.map(|member| (unread(run, member) + member.unprocessed_count(), *member)).collect();
     // The members of a share group have one queue.
-    if let Some((records, _)) = backlogs.iter_mut().find(|(_, member)| member.is_share && member.processing.0 > 0) {
+    if let Some((records, _)) = backlogs.iter_mut().find(|(_, member)| member.is_share() && member.processing.0 > 0) {
         *records = queued(run, reader);
     }
     let (most, slowest) = *backlogs.iter().rev().max_by_key(|(records, _)| *records)?;
@@ -228,7 +221,7 @@ fn behind(run: &RunFacts<'_>, reader: &Name, members: &[&ConsumerInspection]) ->
             "This includes {polled} records already polled."
         );
         let polled = match slowest.unprocessed_count() {
-            _ if slowest.is_share => tr!("Any member can acquire the next record."),
+            _ if slowest.is_share() => tr!("Any member can acquire the next record."),
             0 => "",
             _ => &polled,
         };
@@ -249,7 +242,7 @@ fn behind(run: &RunFacts<'_>, reader: &Name, members: &[&ConsumerInspection]) ->
 }
 
 /// Explains a group whose consumers have all ended, once the coordinator has removed them.
-fn no_consumer(run: &RunFacts<'_>, group: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
+fn no_consumer(run: &RunFacts<'_>, group: &Name, members: &[&ConsumerSnapshot]) -> Option<Explanation> {
     if !run.snapshot.group(group)?.members.is_empty()
         || members.iter().any(|own| run.audit.refusal_of(&own.name).is_some())
     {

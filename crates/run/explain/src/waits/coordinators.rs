@@ -2,8 +2,7 @@
 
 use engine::NodeId;
 use engine::event::Name;
-use engine::inspection::{Owner, ProducerCondition, TimerKind};
-use engine::snapshot::PartitionSnapshot;
+use engine::snapshot::{Owner, PartitionSnapshot, ProducerCondition, TimerKind};
 use engine::topic_names::{CONSUMER_OFFSETS, TRANSACTION_STATE};
 use engine::transaction::WaitReason;
 use messages::{tr, trn};
@@ -24,8 +23,8 @@ pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     }
 
     let mut groups: Vec<&Name> = Vec::new();
-    for consumer in run.inspection.consumers.iter().filter(|own| own.is_subscribed && own.state.is_alive()) {
-        groups.extend(consumer.group.as_ref().filter(|group| !groups.contains(group)));
+    for consumer in run.snapshot.consumers.iter().filter(|own| own.is_subscribed && own.state.is_alive()) {
+        groups.extend(consumer.group().filter(|group| !groups.contains(group)));
     }
     for group in groups {
         let mut explanation =
@@ -49,7 +48,7 @@ pub(super) fn add_delayed(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
         }
         let rule = tr!("The coordinator cannot replicate {partition} while that broker is in the ISR.");
         explanation.because_of(run.cause(run.broker_fault(broker)), &rule).blocked_by(RunEntity::Broker(broker));
-        run.ends_with(&mut explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
+        run.ends_with(&mut explanation, run.snapshot.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
         explanation.or(tr!("A call is blocked")).holding_up(subject);
         found.push(explanation);
     }
@@ -58,9 +57,10 @@ pub(super) fn add_delayed(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
 /// The name and the transactional id of each producer that waits for its coordinator, and an explanation to complete.
 fn waiting_calls<'a>(run: &RunFacts<'a>) -> Vec<(&'a Name, &'a Name, Explanation)> {
     let mut waiting = Vec::new();
-    for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
+    for producer in &run.snapshot.producers {
         let call = producer.calls.first().filter(|call| call.reason == WaitReason::Coordinator);
-        let (Some(call), Some(id), ProducerCondition::Running) = (call, &producer.transactional_id, inspected.state)
+        let (Some(call), Some(id), ProducerCondition::Running) =
+            (call, &producer.transactional_id, producer.condition())
         else {
             continue;
         };
@@ -95,7 +95,7 @@ fn add_reason(
         Some(broker) if !run.is_up(broker) => {
             let rule = tr!("It is the coordinator, and another broker takes over only when its session expires.");
             explanation.because_of(run.cause(run.broker_fault(broker)), rule).blocked_by(RunEntity::Broker(broker));
-            run.ends_with(explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
+            run.ends_with(explanation, run.snapshot.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
         }
         Some(broker) if client.is_some_and(|client| run.is_cut(client, &NodeId::Broker { id: broker })) => {
             let link =

@@ -2,8 +2,7 @@
 
 use engine::event::{Name, TopicPartition};
 use engine::group::{GroupEvent, GroupState, GroupType};
-use engine::inspection::{ConsumerInspection, ConsumerState, Owner, TimerKind};
-use engine::snapshot::{GroupMemberSnapshot, GroupSnapshot};
+use engine::snapshot::{ConsumerSnapshot, ConsumerState, GroupMemberSnapshot, GroupSnapshot, Owner, TimerKind};
 use engine::{Command, EventKind};
 use messages::{tr, trn};
 
@@ -53,8 +52,7 @@ fn is_awaited(group: &GroupSnapshot, member: &GroupMemberSnapshot) -> bool {
 fn rebalancing(run: &RunFacts<'_>, state: &GroupSnapshot) -> Explanation {
     let group = &state.group;
     let awaited = state.members.iter().filter(|member| is_awaited(state, member));
-    let awaited: Vec<_> = awaited.filter_map(|member| Some((member, run.inspection.member(&member.member)?))).collect();
-    let holdup = awaited.iter().find_map(|(member, known)| Some((*member, Holdup::of_member(run, known)?)));
+    let holdup = awaited.clone().find_map(|member| Some((member, Holdup::of_member(run, member)?)));
     let latest = rebalance::latest(run, group);
     let is_first = latest.as_ref().is_some_and(|latest| latest.is_first);
 
@@ -68,9 +66,9 @@ fn rebalancing(run: &RunFacts<'_>, state: &GroupSnapshot) -> Explanation {
     }
 
     explanation.lesson = rebalance::lesson(state);
-    let names: Vec<&Name> = awaited.iter().map(|(_, known)| &known.consumer).collect();
+    let names: Vec<&Name> = awaited.filter_map(|member| member.consumer.as_ref()).collect();
     let consumers = run.labels(&names);
-    let delay = run.inspection.timer(TimerKind::InitialDelay, &Owner::Group(group.clone()));
+    let delay = run.snapshot.timer(TimerKind::InitialDelay, &Owner::Group(group.clone()));
     let progress = match state.state {
         _ if delay.is_some() => tr!("The coordinator waits for more members before the first assignment.").to_owned(),
         GroupState::PreparingRebalance if !names.is_empty() => {
@@ -120,7 +118,7 @@ fn stuck(
     let is_classic = group.group_type == GroupType::Classic;
     let held: Vec<TopicPartition> = member.described().into_iter().filter(|own| !member.target.contains(own)).collect();
     let members = run.consumers_of(&group.group);
-    let waits = |consumer: &&ConsumerInspection| match is_classic {
+    let waits = |consumer: &&ConsumerSnapshot| match is_classic {
         true => consumer.state == ConsumerState::Rebalancing,
         false => group.members.iter().any(|other| {
             other.target.iter().any(|own| held.contains(own))
@@ -160,7 +158,7 @@ fn stuck(
     }
     explanation.caused_by(run.cause(holdup.fault));
 
-    let barrier = run.inspection.timer(TimerKind::RebalanceTimeout, &Owner::Group(group.group.clone()));
+    let barrier = run.snapshot.timer(TimerKind::RebalanceTimeout, &Owner::Group(group.group.clone()));
     // A member that is only busy will rejoin long before the rebalance times out.
     let barrier = barrier.filter(|_| holdup.timer.is_some() || holdup.consumer.state == ConsumerState::NotPolling);
     explanation.configs.clear();
@@ -182,7 +180,7 @@ fn stuck(
 fn unassigned(run: &RunFacts<'_>, state: &GroupSnapshot) -> Option<Explanation> {
     let group = &state.group;
     let mut members = run.consumers_of(group);
-    members.retain(|member| member.is_subscribed && !member.is_share && member.state == ConsumerState::Running);
+    members.retain(|member| member.is_subscribed && !member.is_share() && member.state == ConsumerState::Running);
     let mut assigned: Vec<&TopicPartition> =
         state.members.iter().flat_map(|own| own.assigned.iter().chain(&own.target)).collect();
     assigned.sort();
@@ -203,7 +201,7 @@ fn unassigned(run: &RunFacts<'_>, state: &GroupSnapshot) -> Option<Explanation> 
     explanation.about(RunEntity::group(group)).about_partitions(&partitions);
 
     let refresh = members.iter().find_map(|member| {
-        run.inspection.timers_of_consumer(&member.name).find(|timer| timer.kind == TimerKind::Metadata)
+        run.snapshot.timers_of_consumer(&member.name).find(|timer| timer.kind == TimerKind::Metadata)
     });
     let last_start = rebalance::latest(run, group).map_or(0, |latest| latest.start.index);
     let is_static_restart = |command: &Command| {

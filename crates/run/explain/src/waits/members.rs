@@ -2,8 +2,7 @@
 
 use engine::event::TopicPartition;
 use engine::group::Callback;
-use engine::inspection::{ConsumerInspection, ConsumerState, Member, Timer, TimerKind};
-use engine::snapshot::{ConsumerSnapshot, GroupMemberSnapshot};
+use engine::snapshot::{ConsumerSnapshot, ConsumerState, GroupMemberSnapshot, Timer, TimerKind};
 use engine::{Command, Event};
 use messages::{tr, trn};
 
@@ -17,24 +16,23 @@ const CONSUMERS_MAX: usize = 4;
 
 /// A member that does not do its part, the fault behind that, and the timer that will end it.
 pub(super) struct Holdup<'a> {
-    pub consumer: &'a ConsumerInspection,
+    pub consumer: &'a ConsumerSnapshot,
     pub fault: Option<&'a Event>,
     pub timer: Option<&'a Timer>,
 }
 
 impl<'a> Holdup<'a> {
     /// Returns `None` if the member is about to act.
-    pub fn of_member(run: &RunFacts<'a>, member: &Member) -> Option<Holdup<'a>> {
-        let name = &member.consumer;
-        let consumer = run.inspection.consumer(name)?;
-        let timer = run.inspection.timers_of_consumer(name).find(|timer| match timer.kind {
+    pub fn of_member(run: &RunFacts<'a>, member: &GroupMemberSnapshot) -> Option<Holdup<'a>> {
+        let name = member.consumer.as_ref()?;
+        let consumer = run.snapshot.consumer(name)?;
+        let timer = run.snapshot.timers_of_consumer(name).find(|timer| match timer.kind {
             TimerKind::OldSession => !member.is_current,
             TimerKind::Session | TimerKind::PollInterval | TimerKind::PollCheck => member.is_current,
             _ => false,
         });
         let is_silent = timer.is_some_and(|timer| matches!(timer.kind, TimerKind::Session | TimerKind::OldSession));
-        let membership = run.snapshot.consumer(name).and_then(|client| client.membership.as_ref());
-        let is_busy = membership.is_some_and(|own| {
+        let is_busy = consumer.membership.as_ref().is_some_and(|own| {
             let is_slow = own.busy_until.is_some_and(|until| run.now + crate::RECENT < until);
             is_slow || (own.callback.is_some() && run.poll_fault(name).is_some())
         });
@@ -83,16 +81,15 @@ impl<'a> Holdup<'a> {
 pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let mut own = Vec::new();
     let is_blocker = |name: &str| found.iter().any(|other| other.blockers.contains(&RunEntity::consumer(name)));
-    let has_timer = |member: &Member| run.inspection.timers_of_consumer(&member.consumer).next().is_some();
+    let has_timer = |name: &str| run.snapshot.timers_of_consumer(name).next().is_some();
     for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&RunEntity::group(&group.group))) {
-        for member in group.members.iter().filter(|_| !run.inspection.timers.is_empty()) {
-            let known =
-                run.inspection.member(&member.member).filter(|known| has_timer(known) && !is_blocker(&known.consumer));
-            let holdup = known.and_then(|known| Holdup::of_member(run, known));
-            own.extend(holdup.and_then(|holdup| holding(run, member, &holdup)));
+        for member in group.members.iter().filter(|_| !run.snapshot.timers.is_empty()) {
+            if member.consumer.as_ref().is_some_and(|name| has_timer(name) && !is_blocker(name)) {
+                own.extend(Holdup::of_member(run, member).and_then(|holdup| holding(run, member, &holdup)));
+            }
         }
     }
-    for consumer in &run.inspection.consumers {
+    for consumer in &run.snapshot.consumers {
         let subject = RunEntity::consumer(&consumer.name);
         if consumer.state != ConsumerState::Running
             && !own.iter().chain(&*found).any(|other| other.blockers.contains(&subject))
@@ -112,18 +109,18 @@ pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     found.extend(own.into_iter().chain(slow).take(CONSUMERS_MAX));
 }
 
-fn not_read(run: &RunFacts<'_>, kind: Kind, consumer: &ConsumerInspection, held: &[TopicPartition]) -> Explanation {
+fn not_read(run: &RunFacts<'_>, kind: Kind, consumer: &ConsumerSnapshot, held: &[TopicPartition]) -> Explanation {
     let count = held.len();
     let partitions = run.partition_names(held);
     // Translators: {partitions} is the name of a partition, two names, or a label such as "3 partitions".
     let headline = trn!(count, "{partitions} is not being read", "{partitions} are not being read");
     // If others read the same topic, the headline must say whom it is about.
-    let is_outsider = |other: &&ConsumerInspection| {
-        other.name != consumer.name && (other.group.is_none() || other.group != consumer.group)
+    let is_outsider = |other: &&ConsumerSnapshot| {
+        other.name != consumer.name && (other.group().is_none() || other.group() != consumer.group())
     };
-    let mut outsiders = run.inspection.consumers.iter().filter(is_outsider);
+    let mut outsiders = run.snapshot.consumers.iter().filter(is_outsider);
     let headline = if outsiders.any(|other| held.iter().any(|partition| other.reads(&partition.topic))) {
-        let reader = consumer.group.as_deref().map_or_else(|| run.label(&consumer.name).to_string(), str::to_owned);
+        let reader = consumer.group().map_or_else(|| run.label(&consumer.name), |group| group).to_owned();
         // Translators: {reader} is a group or a consumer.
         tr!("{reader} is not reading {partitions}")
     } else {
@@ -132,7 +129,7 @@ fn not_read(run: &RunFacts<'_>, kind: Kind, consumer: &ConsumerInspection, held:
     let mut explanation = Explanation::new(kind, Color::Amber, headline);
     explanation.or(&trn!(partitions = count, "{partitions} partition not read", "{partitions} partitions not read"));
     explanation.counting(count as u64).about_partitions(held).blocked_by(RunEntity::consumer(&consumer.name));
-    explanation.subjects.extend(consumer.group.as_ref().map(RunEntity::group));
+    explanation.subjects.extend(consumer.group().map(RunEntity::group));
     explanation
 }
 
@@ -141,7 +138,7 @@ fn holding(run: &RunFacts<'_>, member: &GroupMemberSnapshot, holdup: &Holdup<'_>
     let consumer = holdup.consumer;
     let timer = holdup.timer?;
     let held = member.described();
-    if held.is_empty() || consumer.is_share || run.audit.refusal_of(&consumer.name).is_some() {
+    if held.is_empty() || consumer.is_share() || run.audit.refusal_of(&consumer.name).is_some() {
         return None;
     }
     let is_working = !holdup.is_silent() && consumer.state != ConsumerState::NotPolling;
@@ -181,7 +178,7 @@ fn holding(run: &RunFacts<'_>, member: &GroupMemberSnapshot, holdup: &Holdup<'_>
 }
 
 /// Explains a consumer whose current work takes longer than `max.poll.interval.ms`.
-fn slow_poll(run: &RunFacts<'_>, consumer: &ConsumerInspection, timer: &Timer) -> Explanation {
+fn slow_poll(run: &RunFacts<'_>, consumer: &ConsumerSnapshot, timer: &Timer) -> Explanation {
     let subject = RunEntity::consumer(&consumer.name);
     let headline = tr!("{consumer} will not poll again in time", consumer = run.title(&consumer.name));
     let mut explanation = Explanation::new(Kind::SlowPoll, Color::Amber, headline);
@@ -189,7 +186,7 @@ fn slow_poll(run: &RunFacts<'_>, consumer: &ConsumerInspection, timer: &Timer) -
         .or(tr!("A poll will be too late"))
         .blocked_by(subject.clone())
         .decided_by(timer.config, Some(subject.clone()));
-    explanation.subjects.extend(consumer.group.as_ref().map(RunEntity::group));
+    explanation.subjects.extend(consumer.group().map(RunEntity::group));
     match consumer.unprocessed_count() {
         0 => explanation.because(tr!("Its rebalance callback takes longer than max.poll.interval.ms.")),
         records => {
@@ -211,9 +208,10 @@ fn slow_poll(run: &RunFacts<'_>, consumer: &ConsumerInspection, timer: &Timer) -
 fn slow_callback(run: &RunFacts<'_>, client: &ConsumerSnapshot) -> Option<Explanation> {
     let membership = client.membership.as_ref()?;
     let (Callback::Assigned, partitions) = membership.callback.as_ref()? else { return None };
-    let inspected =
-        run.inspection.consumer(&client.name).filter(|own| own.state.sends_heartbeats() && !partitions.is_empty())?;
-    let mut explanation = not_read(run, Kind::SlowCallback, inspected, partitions);
+    if !client.state.sends_heartbeats() || partitions.is_empty() {
+        return None;
+    }
+    let mut explanation = not_read(run, Kind::SlowCallback, client, partitions);
     let callback = Callback::Assigned.name_in(membership.is_librdkafka);
     explanation.because(&tr!(
         "{consumer} is still in {callback}, and reads nothing until that returns.",
@@ -224,10 +222,10 @@ fn slow_callback(run: &RunFacts<'_>, client: &ConsumerSnapshot) -> Option<Explan
 }
 
 /// Explains a consumer that reads nothing, and that no coordinator waits for.
-fn stopped(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
+fn stopped(run: &RunFacts<'_>, consumer: &ConsumerSnapshot) -> Option<Explanation> {
     let name = &consumer.name;
     let subject = RunEntity::consumer(name);
-    if let Some(lock) = run.inspection.timers_of_consumer(name).find(|timer| timer.kind == TimerKind::RecordLock) {
+    if let Some(lock) = run.snapshot.timers_of_consumer(name).find(|timer| timer.kind == TimerKind::RecordLock) {
         return Some(locked(run, consumer, lock));
     }
     if consumer.state == ConsumerState::TimedOut {
@@ -240,13 +238,13 @@ fn stopped(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Explanat
             run.cause(fault),
             tr!("It has lost its partitions, and rejoins the group when it polls again."),
         );
-        explanation.subjects.extend(consumer.group.as_ref().map(RunEntity::group));
+        explanation.subjects.extend(consumer.group().map(RunEntity::group));
         explanation.decided_by("max.poll.interval.ms", Some(subject));
         return Some(explanation);
     }
 
     // A member of a group is replaced by the others. Nobody takes over from a consumer that assigns itself partitions.
-    let held: Vec<TopicPartition> = consumer.positions.iter().map(|(partition, _)| partition.clone()).collect();
+    let held: Vec<TopicPartition> = consumer.known_positions().map(|(partition, _)| partition).collect();
     let (kind, fault) = match consumer.state {
         _ if held.is_empty() => return None,
         ConsumerState::NotPolling => (Kind::NotPolling, run.poll_fault(name).filter(|fault| fault.moment.time.0 > 0)?),
@@ -260,7 +258,7 @@ fn stopped(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Explanat
     Some(explanation)
 }
 
-fn locked(run: &RunFacts<'_>, consumer: &ConsumerInspection, lock: &Timer) -> Explanation {
+fn locked(run: &RunFacts<'_>, consumer: &ConsumerSnapshot, lock: &Timer) -> Explanation {
     let client = run.snapshot.share_consumers.iter().find(|own| own.name == consumer.name);
     let in_flight = run.snapshot.share_partitions.iter().flat_map(|partition| &partition.in_flight);
     let records = in_flight
@@ -275,7 +273,7 @@ fn locked(run: &RunFacts<'_>, consumer: &ConsumerInspection, lock: &Timer) -> Ex
     };
     explanation.because_of(run.cause(fault), tr!("No other member can acquire its records until their locks expire."));
     explanation.counting(records as u64).blocked_by(RunEntity::consumer(&consumer.name));
-    explanation.subjects.extend(consumer.group.as_ref().map(RunEntity::group));
+    explanation.subjects.extend(consumer.group().map(RunEntity::group));
     run.ends_with(&mut explanation, Some(lock));
     explanation
 }

@@ -1,8 +1,7 @@
 //! Explains producers that are blocked, that get no acknowledgments, or that have not seen new partitions.
 
 use engine::event::{Name, TopicPartition};
-use engine::inspection::{Owner, ProducerCondition, TimerKind};
-use engine::snapshot::{BrokerState, CallSnapshot, ProducerSnapshot};
+use engine::snapshot::{BrokerState, CallSnapshot, Owner, ProducerCondition, ProducerSnapshot, TimerKind};
 use engine::transaction::WaitReason;
 use engine::{Command, Duration, Event, EventKind, NodeId};
 use messages::{tr, trn};
@@ -17,8 +16,8 @@ const BLOCKED_AFTER: Duration = Duration::from_millis(250);
 
 pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let mut own = Vec::new();
-    for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
-        if inspected.state != ProducerCondition::Running {
+    for producer in &run.snapshot.producers {
+        if producer.condition() != ProducerCondition::Running {
             continue;
         }
         let subject = RunEntity::producer(&producer.name);
@@ -27,7 +26,7 @@ pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
         match call {
             _ if waits_for(Kind::NoTransactionCoordinator) => {}
             Some(call) => own.push(blocked(run, producer, call, found)),
-            None => own.extend(unacknowledged(run, &producer.name, inspected.linger, found)),
+            None => own.extend(unacknowledged(run, &producer.name, producer.linger, found)),
         }
     }
     own.extend(old_metadata(run));
@@ -111,14 +110,14 @@ fn blocked(run: &RunFacts<'_>, state: &ProducerSnapshot, call: &CallSnapshot, fo
     }
     let obstacle = add_obstacle(run, &state.name, found, &mut explanation);
     explanation.because_both(reason, &obstacle);
-    run.ends_with(&mut explanation, run.inspection.timer(TimerKind::BlockedCall, &Owner::Producer(state.name.clone())));
+    run.ends_with(&mut explanation, run.snapshot.timer(TimerKind::BlockedCall, &Owner::Producer(state.name.clone())));
     explanation
 }
 
 /// Explains a producer that has had no acknowledgment for a while, unless a partition's trouble explains it.
 fn unacknowledged(run: &RunFacts<'_>, name: &Name, linger: Duration, found: &[Explanation]) -> Option<Explanation> {
     let subject = RunEntity::producer(name);
-    let waits = run.audit.unacknowledged(run.evidence).into_iter();
+    let waits = run.audit.unacknowledged(run.timeline.evidence()).into_iter();
     let waits: Vec<_> = waits.filter(|(producer, _, since)| producer == name && run.is_long_ago(*since)).collect();
     let since = waits.iter().map(|(.., since)| *since).min()?;
     if found.iter().any(|other| other.waiters.contains(&subject)) {
@@ -170,7 +169,7 @@ fn silent_leader<'a>(run: &RunFacts<'a>, partitions: &[TopicPartition]) -> Optio
 }
 
 fn old_metadata(run: &RunFacts<'_>) -> Option<Explanation> {
-    let mut stale = run.inspection.timers.iter().filter_map(|timer| match &timer.owner {
+    let mut stale = run.snapshot.timers.iter().filter_map(|timer| match &timer.owner {
         Owner::Producer(name) if timer.kind == TimerKind::Metadata => Some((timer, run.snapshot.producer(name)?)),
         _ => None,
     });

@@ -2,7 +2,7 @@
 
 use engine::event::Name;
 use engine::group::GroupEvent;
-use engine::inspection::{ConsumerState, TimerKind};
+use engine::snapshot::{ConsumerState, TimerKind};
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, KafkaError};
 use messages::{tr, trn};
@@ -15,7 +15,7 @@ use crate::run::{RunFacts, error_name, error_sentence};
 
 pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     found.extend(join_refused(run));
-    let failed = run.inspection.consumers.iter().filter(|consumer| consumer.state == ConsumerState::Failed);
+    let failed = run.snapshot.consumers.iter().filter(|consumer| consumer.state == ConsumerState::Failed);
     let mut unexplained = failed.filter(|consumer| run.audit.refusal_of(&consumer.name).is_none());
     found.extend(unexplained.find_map(|consumer| consumer_failed(run, &consumer.name)));
 }
@@ -44,8 +44,7 @@ fn consumer_failed(run: &RunFacts<'_>, name: &Name) -> Option<Explanation> {
         _ => None,
     });
     let stored = run.snapshot.consumer(name).and_then(|consumer| consumer.error.as_ref());
-    let shared = run.snapshot.share_consumers.iter().find(|own| own.name == *name).and_then(|own| own.error.as_ref());
-    let error = stored.or(shared).or(reported)?;
+    let error = stored.or(reported)?;
 
     let consumer = run.label(name);
     let headline = tr!("{consumer} failed with {error}", error = error_name(error));
@@ -64,8 +63,8 @@ fn consumer_failed(run: &RunFacts<'_>, name: &Name) -> Option<Explanation> {
 /// Says what an error means for a consumer, and which config decides it.
 fn add_error(run: &RunFacts<'_>, name: &Name, code: &str, error: &KafkaError, explanation: &mut Explanation) {
     let owner = || Some(RunEntity::consumer(name));
-    let inspected = run.inspection.consumer(name);
-    explanation.subjects.extend(inspected.and_then(|consumer| consumer.group.as_ref()).map(RunEntity::group));
+    let client = run.snapshot.consumer(name);
+    explanation.subjects.extend(client.and_then(|consumer| consumer.group()).map(RunEntity::group));
     explanation.error = Some(code.to_owned());
 
     match code {
@@ -95,11 +94,11 @@ fn add_error(run: &RunFacts<'_>, name: &Name, code: &str, error: &KafkaError, ex
         | "_AUTO_OFFSET_RESET"
         | "OFFSET_OUT_OF_RANGE"
         | "OffsetOutOfRangeException" => {
-            let positions = inspected.iter().flat_map(|consumer| &consumer.positions);
+            let positions = client.iter().flat_map(|consumer| consumer.known_positions());
             for (partition, _) in
                 positions.filter(|(at, offset)| run.log(at).is_some_and(|log| *offset < log.log_start_offset)).take(1)
             {
-                deletion(run, partition, explanation);
+                deletion(run, &partition, explanation);
             }
             explanation.because(tr!(
                 "It has no valid offset, and auto.offset.reset tells it to fail instead of choosing one."
@@ -148,7 +147,7 @@ fn add_report(run: &RunFacts<'_>, name: &Name, code: &str, explanation: &mut Exp
 
 /// With KIP-848, a static member cannot join while another member has its `group.instance.id`.
 fn unreleased(run: &RunFacts<'_>, name: &Name, explanation: &mut Explanation) {
-    let session = run.inspection.timers_of_consumer(name).find(|timer| timer.kind == TimerKind::OldSession);
+    let session = run.snapshot.timers_of_consumer(name).find(|timer| timer.kind == TimerKind::OldSession);
     explanation.decided_by("group.instance.id", Some(RunEntity::consumer(name)));
     let crash = run.client_outage(name).filter(|outage| matches!(outage.kind, EventKind::Transaction(_)));
     match (session, crash) {

@@ -1,7 +1,6 @@
 //! Explains the errors that producers have reported to their applications.
 
-use engine::inspection::{Owner, ProducerCondition, TimerKind};
-use engine::snapshot::ProducerSnapshot;
+use engine::snapshot::{Owner, ProducerCondition, ProducerSnapshot, TimerKind};
 use engine::transaction::{Call, ClientState, TransactionEvent};
 use engine::{Event, EventKind, KafkaError};
 use messages::{tr, trn};
@@ -9,14 +8,15 @@ use messages::{tr, trn};
 use super::producers::add_obstacle;
 use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, RunEntity};
+use crate::find::Find;
 use crate::kind::{Kind, Source};
 use crate::run::{HARM_FRESH, RunFacts, error_name, error_sentence};
 
 pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
-    for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
+    for producer in &run.snapshot.producers {
         let subject = RunEntity::producer(&producer.name);
         let is_fenced = found.iter().any(|own| own.kind == Kind::Fenced && own.waiters.contains(&subject));
-        if is_fenced || inspected.state == ProducerCondition::Crashed {
+        if is_fenced || producer.condition() == ProducerCondition::Crashed {
             continue;
         }
         let explanation = if are_all_retried(run, &producer.name) {
@@ -72,7 +72,7 @@ fn queue_full(run: &RunFacts<'_>, state: &ProducerSnapshot, found: &[Explanation
 
 /// Whether all that has failed are records which a full queue refused, and which the application sends again.
 fn are_all_retried(run: &RunFacts<'_>, name: &str) -> bool {
-    let retries = run.inspection.producer(name).is_some_and(|producer| producer.retries_when_full);
+    let retries = run.snapshot.producer(name).is_some_and(|producer| producer.retries_when_full);
     retries && run.audit.failed_sends().iter().any(|it| *it.producer == *name && it.count == it.queue_full_count)
 }
 
@@ -108,9 +108,9 @@ fn add_error(
 ) {
     let subject = RunEntity::producer(&state.name);
     let owner = || Some(subject.clone());
-    let is_librdkafka = run.inspection.producer(&state.name).is_some_and(|own| own.is_librdkafka);
+    let is_librdkafka = state.is_librdkafka;
     let name = error_name(error);
-    let refresh = run.inspection.timer(TimerKind::Metadata, &Owner::Producer(state.name.clone()));
+    let refresh = run.snapshot.timer(TimerKind::Metadata, &Owner::Producer(state.name.clone()));
     let opened = state.transactional_id.as_ref().and_then(|id| steps(run, id).opened);
     let timeout = latest!(
         run,

@@ -1,14 +1,14 @@
 //! Explains open transactions and whom they block, markers that are held up, and fenced producers.
 
 use engine::event::{Api, Name, TopicPartition};
-use engine::inspection::{Owner, ProducerCondition, TimerKind};
-use engine::snapshot::{ProducerSnapshot, TransactionSnapshot};
+use engine::snapshot::{Owner, ProducerCondition, ProducerSnapshot, TimerKind, TransactionSnapshot};
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{EventKind, NodeId};
 use messages::{tr, trn};
 
 use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, RunEntity};
+use crate::find::Find;
 use crate::kind::{Kind, Source};
 use crate::run::{HARM_FRESH, RunFacts, error_name};
 
@@ -52,8 +52,8 @@ fn blocked(run: &RunFacts<'_>, producer_id: u64) -> Blocked {
         blocked.is_by_hand |= run.record_at(&partition, start).is_some_and(|record| record.command.is_some());
 
         let mut is_read = false;
-        for (client, consumer) in run.snapshot.consumers.iter().zip(&run.inspection.consumers) {
-            let reads_it = client.is_read_committed && consumer.positions.iter().any(|(own, _)| *own == partition);
+        for consumer in &run.snapshot.consumers {
+            let reads_it = consumer.is_read_committed && consumer.position(&partition).is_some();
             if reads_it && consumer.state.is_alive() {
                 is_read = true;
                 blocked.consumers.extend((!blocked.consumers.contains(&consumer.name)).then(|| consumer.name.clone()));
@@ -80,7 +80,7 @@ fn open(run: &RunFacts<'_>, known: &TransactionSnapshot) -> Option<Explanation> 
     let blocked = blocked(run, known.producer_id);
     let opened = steps(run, &known.transactional_id).opened;
     let is_running =
-        run.inspection.producer(name)?.state == ProducerCondition::Running || has_asked_to_end(run, known, name);
+        run.snapshot.producer(name)?.condition() == ProducerCondition::Running || has_asked_to_end(run, known, name);
     let outage = if is_running { None } else { run.client_outage(name) };
     // The transactions of a steady producer come and go too quickly to be a wait.
     if is_running && !blocked.is_by_hand && !run.is_long_ago(known.started?) {
@@ -122,7 +122,7 @@ fn open(run: &RunFacts<'_>, known: &TransactionSnapshot) -> Option<Explanation> 
     explanation.counting(blocked.records).blocked_by(RunEntity::producer(name)).about_partitions(&blocked.partitions);
     for name in &blocked.consumers {
         explanation.holding_up(RunEntity::consumer(name));
-        let group = run.inspection.consumer(name).and_then(|consumer| consumer.group.as_ref());
+        let group = run.snapshot.consumer(name).and_then(|consumer| consumer.group());
         group.into_iter().for_each(|group| _ = explanation.about(RunEntity::group(group)));
     }
     if count > 0 {
@@ -130,7 +130,7 @@ fn open(run: &RunFacts<'_>, known: &TransactionSnapshot) -> Option<Explanation> 
     }
     explanation.caused_by(run.cause(opened));
     let owner = Owner::Transaction(known.transactional_id.clone());
-    run.ends_with(&mut explanation, run.inspection.timer(TimerKind::Transaction, &owner));
+    run.ends_with(&mut explanation, run.snapshot.timer(TimerKind::Transaction, &owner));
     Some(explanation)
 }
 
@@ -184,7 +184,7 @@ fn hanging(run: &RunFacts<'_>) -> Option<Explanation> {
 /// Explains a producer whose transactional id another producer has taken over.
 fn fenced(run: &RunFacts<'_>, old: &ProducerSnapshot) -> Option<Explanation> {
     let new = run.producer_with_id(old.transactional_id.as_ref()?).filter(|new| new.name != old.name)?;
-    let state = run.inspection.producer(&old.name)?.state;
+    let state = old.condition();
     let has_failed = matches!(old.client_state?, ClientState::FatalError | ClientState::AbortableError);
     let has_ended = matches!(state, ProducerCondition::Crashed | ProducerCondition::Closed);
     if old.producer_epoch.is_none() || (has_ended && !has_failed) {

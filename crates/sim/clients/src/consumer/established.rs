@@ -5,11 +5,11 @@
 
 use protocol::error::KafkaError;
 use protocol::ids::TopicPartition;
+use protocol::snapshot::CommitTiming;
 use runtime::outbox::Outbox;
 
 use super::Consumer;
 use super::plan::{Committable, ConsumerPlan};
-use crate::inspection::CommitTiming;
 
 impl ConsumerPlan {
     /// Makes a new member established if its group is, but has no positions yet. `earlier` holds every consumer that

@@ -6,6 +6,7 @@
 
 pub(super) mod collector;
 mod fetching;
+mod first_reads;
 mod offsets;
 #[cfg(test)]
 mod tests;
@@ -19,6 +20,7 @@ use protocol::snapshot::ReadRecord;
 use protocol::time::Time;
 
 use self::fetching::Fetching;
+use self::first_reads::FirstReads;
 use self::offsets::Listing;
 use super::plan::ConsumerPlan;
 use crate::connections::REQUEST_TIMEOUT;
@@ -41,6 +43,7 @@ pub(crate) struct Fetcher {
     /// From brokers in the consumer's rack, and from others.
     pub read_bytes: (u64, u64),
     pub recent: VecDeque<ReadRecord>,
+    pub first_reads: FirstReads,
 }
 
 impl Fetcher {
@@ -55,6 +58,7 @@ impl Fetcher {
             repeated_count: 0,
             read_bytes: (0, 0),
             recent: VecDeque::new(),
+            first_reads: FirstReads::default(),
         }
     }
 

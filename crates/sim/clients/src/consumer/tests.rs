@@ -159,7 +159,7 @@ fn a_member_joins_and_reads_from_committed_offsets() {
     let mut coordinator = Coordinator::new(&[&[0, 1]]);
     harness.run(1_000, |received| coordinator.respond(&received));
     assert_eq!(reported(&harness), ["assigned 0+1 @1"]);
-    let snapshot = harness.client.0.snapshot();
+    let snapshot = harness.client.0.snapshot(harness.moment.time);
     let membership = snapshot.membership.unwrap();
     assert_eq!((membership.state, &*membership.member), (ClientMemberState::Stable, "c-1"));
     assert_eq!(snapshot.positions.iter().map(|at| at.position).collect::<Vec<_>>(), [7, 7]);

@@ -2,43 +2,46 @@
 
 use std::rc::Rc;
 
+use config::reset::Reset;
 use protocol::group::Callback;
-use protocol::ids::TopicPartition;
-use protocol::snapshot::{ConsumerSnapshot, MembershipSnapshot, PositionSnapshot};
-use protocol::time::{Duration, Time};
+use protocol::ids::{Name, TopicPartition};
+use protocol::snapshot::{ConsumerSnapshot, MembershipSnapshot, PollLoop, PositionSnapshot};
+use protocol::time::Time;
 
 use super::Consumer;
 use super::membership::Membership;
 use super::thread::Frame;
 use crate::consumer_call::Topics;
 
-/// The batch and the timers of a consumer's poll loop.
-#[derive(Clone, Debug, Default)]
-pub struct PollLoop {
-    /// The first offset and the end offset of each part of the current batch, in processing order.
-    pub batch: Vec<(TopicPartition, (u64, u64))>,
-    /// The positions that are known.
-    pub positions: Vec<(TopicPartition, u64)>,
-    /// When the application left `poll`; `None` while it is in `poll`.
-    pub polled: Option<Time>,
-    /// `max.poll.interval.ms`, if the library enforces it.
-    pub interval_max: Option<Duration>,
-    /// `auto.commit.interval.ms`, if the library commits periodically.
-    pub commit_interval: Option<Duration>,
-    /// When that interval ends.
-    pub commit_due: Option<Time>,
-    /// Whether that commit is sent without waiting for `poll`.
-    pub commits_in_background: bool,
+/// Where one instance of a consumer is in one partition.
+#[derive(Clone, Copy, Debug)]
+pub struct Cursor<'a> {
+    pub consumer: &'a Name,
+    pub group: Option<&'a Name>,
+    /// The next offset that `poll` returns.
+    pub position: Option<u64>,
+    /// The records that it has read from all its partitions.
+    pub read_count: u64,
+    pub is_read_committed: bool,
 }
 
 impl Consumer {
-    pub fn poll_loop(&self, now: Time) -> PollLoop {
+    /// Where it is in one partition. Unlike a snapshot, this allocates nothing.
+    pub fn cursor(&self, partition: &TopicPartition) -> Cursor<'_> {
+        Cursor {
+            consumer: &self.plan.name,
+            group: self.plan.settings.member.group.as_ref(),
+            position: self.subscriptions.partitions.get(partition).and_then(|state| state.position),
+            read_count: self.fetcher.read_count,
+            is_read_committed: self.plan.settings.is_committed_only,
+        }
+    }
+
+    fn poll_loop(&self, now: Time) -> PollLoop {
         let (thread, member) = (&self.thread, &self.plan.settings.member);
         let parts = thread.work.iter().map(|work| &work.parts).chain(&thread.uncommitted).flatten();
-        let states = self.subscriptions.partitions.iter();
         PollLoop {
             batch: parts.map(|(partition, first, end, _)| (partition.clone(), (*first, *end))).collect(),
-            positions: states.filter_map(|(partition, state)| Some((partition.clone(), state.position?))).collect(),
             polled: (thread.was_frozen || !thread.is_in_poll(now)).then_some(thread.polled),
             interval_max: (member.has_poll_timeout && !self.subscriptions.is_manual)
                 .then_some(member.poll_interval_max),
@@ -105,11 +108,14 @@ impl Consumer {
         })
     }
 
-    pub fn snapshot(&self) -> ConsumerSnapshot {
+    pub fn snapshot(&self, now: Time) -> ConsumerSnapshot {
+        let state = self.state(now);
+        let resets_to_end = self.plan.settings.reset == Reset::Latest && self.plan.behind == 0;
         let positions = self.subscriptions.partitions.iter().map(|(partition, state)| PositionSnapshot {
             topic: Rc::clone(&partition.topic),
             partition: partition.partition,
             position: state.position.unwrap_or(0),
+            is_known: state.position.is_some(),
             read_from: match state.preferred {
                 Some((follower, _)) => Some(follower),
                 None => self.client.metadata.leader(&partition.topic, partition.partition),
@@ -128,6 +134,19 @@ impl Consumer {
             skipped_count: self.fetcher.skipped_count,
             recent: self.fetcher.recent.iter().cloned().collect(),
             membership: self.membership_snapshot(),
+            state,
+            is_subscribed: self.subscriptions.is_auto_assigned(),
+            is_librdkafka: self.plan.is_librdkafka(),
+            starts_at_end: resets_to_end && !self.subscriptions.starts_at_beginning,
+            whole_topics: self.subscriptions.whole_topics(),
+            topics: self.known_topics(),
+            metadata_due: self.client.metadata.due_by_age,
+            first_reads: Rc::clone(&self.fetcher.first_reads.0),
+            unprocessed: if state.is_alive() { self.unprocessed(now) } else { Vec::new() },
+            processing: self.thread.processing,
+            commits: self.commit_timing(),
+            poll: self.poll_loop(now),
+            poll_deadline: if state.sends_heartbeats() { self.missed_poll_deadline(now) } else { None },
         }
     }
 }

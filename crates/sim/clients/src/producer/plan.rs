@@ -48,10 +48,15 @@ pub struct ProducerPlan {
     /// Its application has transactions switched off.
     skips_transactions: bool,
     /// A framework sends failed records again.
-    pub(crate) resends: bool,
+    pub resends: bool,
 }
 
 impl ProducerPlan {
+    /// Whether its library is built on librdkafka.
+    pub fn is_librdkafka(&self) -> bool {
+        self.dialect == Dialect::Librdkafka
+    }
+
     /// Validates a producer. `path` is its location in the input.
     pub fn new(spec: &ProducerSpec, path: &str) -> Result<ProducerPlan, InputError> {
         check_label(&spec.name, &format!("{path}.name"))?;

@@ -6,18 +6,15 @@ use std::rc::Rc;
 use litemap::LiteMap;
 use protocol::heap;
 use protocol::ids::TopicPartition;
-use protocol::message::Acks;
 use protocol::message::ProducerIdentity;
 use protocol::record::Record;
 use protocol::snapshot::BufferSnapshot;
-use protocol::snapshot::{ClientProcess, ProducerState};
 use protocol::time::Time;
 
 use super::Producer;
 use super::accumulator::{Batch, Key};
 use super::key_memory::KeyMemories;
 use super::metrics::Gauges;
-use crate::inspection::{ProducerCondition, ProducerInspection};
 
 /// A record, with a key of its own.
 const RECORD_BYTES: u64 = heap::shared::<Record>(1) + 64;
@@ -25,28 +22,9 @@ const RECORD_BYTES: u64 = heap::shared::<Record>(1) + 64;
 const BROKER_BYTES: u64 = 128;
 
 impl Producer {
-    pub fn inspect(&self) -> ProducerInspection {
-        let settings = &self.plan.settings;
-        ProducerInspection {
-            name: self.plan.name.clone(),
-            state: match self.process {
-                ClientProcess::Crashed => ProducerCondition::Crashed,
-                _ if self.state == ProducerState::Closed => ProducerCondition::Closed,
-                ClientProcess::Frozen => ProducerCondition::Frozen,
-                ClientProcess::Running => ProducerCondition::Running,
-            },
-            client: self.plan.rules,
-            is_librdkafka: self.librdkafka.is_some(),
-            acks: match settings.acks {
-                Acks::None => 0,
-                Acks::Leader => 1,
-                Acks::All => -1,
-            },
-            is_idempotent: settings.is_idempotent,
-            resends: self.plan.resends,
-            retries_when_full: self.workload.retries_when_full(),
-            linger: settings.linger,
-        }
+    /// Whether its workload sends a record again that librdkafka's full queue has refused.
+    pub fn retries_when_full(&self) -> bool {
+        self.workload.retries_when_full()
     }
 
     pub fn identity(&self) -> Option<ProducerIdentity> {

@@ -1,39 +1,15 @@
-//! Snapshots and inspections of a share consumer.
+//! Snapshots of a share consumer.
 
 use std::rc::Rc;
 
 use protocol::group::ClientMemberState;
 use protocol::ids::Name;
-use protocol::snapshot::{ClientProcess, HeldRecord, ShareConsumerSnapshot, WorkSnapshot};
-use protocol::time::{Duration, Time};
+use protocol::snapshot::{ClientProcess, ConsumerState, HeldRecord, ShareConsumerSnapshot, WorkSnapshot};
+use protocol::time::Time;
 
 use super::ShareConsumer;
-use crate::inspection::{CommitTiming, ConsumerInspection, ConsumerState};
 
 impl ShareConsumer {
-    pub fn inspect(&self, now: Time) -> ConsumerInspection {
-        let count = |name: &Name| self.metadata.topics.get(name).map(|topic| topic.leaders.len() as u32);
-        let work = self.application.work();
-        ConsumerInspection {
-            name: Rc::clone(self.name()),
-            state: self.state(now),
-            group: self.plan.member.settings.member.group.clone(),
-            is_subscribed: !self.topics.is_empty(),
-            is_share: true,
-            is_librdkafka: false,
-            starts_at_end: false,
-            whole_topics: Vec::new(),
-            topics: self.topics.iter().map(|name| (Rc::clone(name), count(name))).collect(),
-            metadata_due: self.metadata.due_by_age,
-            metadata_age_max: self.plan.member.settings.metadata_age_max,
-            positions: Vec::new(),
-            unprocessed: Vec::new(),
-            processing: work.map_or(Duration::ZERO, |work| work.until.since(work.since)),
-            commits: CommitTiming::OnCommand,
-            poll_deadline: None,
-        }
-    }
-
     /// The id under which its coordinator knows it.
     pub fn member_id(&self) -> &Name {
         self.member.id()
@@ -55,7 +31,8 @@ impl ShareConsumer {
         }
     }
 
-    pub fn snapshot(&self) -> ShareConsumerSnapshot {
+    pub fn snapshot(&self, now: Time) -> ShareConsumerSnapshot {
+        let partition_count = |name: &Name| self.metadata.topics.get(name).map(|topic| topic.leaders.len() as u32);
         let held = |held: &super::Held| HeldRecord {
             partition: held.record.partition.clone(),
             offset: held.record.offset,
@@ -88,6 +65,8 @@ impl ShareConsumer {
             acknowledged_counts: self.acknowledged_counts,
             recent: self.recent.iter().cloned().collect(),
             heartbeat_due: self.member.heartbeat_due(),
+            consumer_state: self.state(now),
+            metadata: self.topics.iter().map(|name| (Rc::clone(name), partition_count(name))).collect(),
         }
     }
 }

@@ -10,6 +10,16 @@ use crate::ids::{Name, TopicPartition};
 use crate::time::Time;
 
 impl Snapshot {
+    /// The members of all groups.
+    pub fn members(&self) -> impl Iterator<Item = &GroupMemberSnapshot> {
+        self.groups.iter().flat_map(|group| &group.members)
+    }
+
+    /// Whether a coordinator counts a consumer among its members. A consumer that has been removed may not know it.
+    pub fn is_member(&self, consumer: &str) -> bool {
+        self.members().any(|member| member.consumer.as_deref() == Some(consumer))
+    }
+
     /// The group's lag (high watermark minus committed offset), summed over the selected partitions. This is the LAG
     /// column of `kafka-consumer-groups.sh`. Returns `None` if none of them has a committed offset.
     pub fn lag(&self, group: &str, is_asked: &dyn Fn(&TopicPartition) -> bool) -> Option<u64> {
@@ -86,6 +96,10 @@ pub struct GroupMemberSnapshot {
     pub is_joining: bool,
     /// When the member's session expires unless it sends a heartbeat.
     pub session_ends: Option<Time>,
+    /// The name of the consumer that joined with this member id. Null if no consumer of the run matches.
+    pub consumer: Option<Name>,
+    /// False if that consumer has restarted or has joined again under another id.
+    pub is_current: bool,
 }
 
 impl GroupMemberSnapshot {

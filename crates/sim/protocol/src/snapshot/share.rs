@@ -4,13 +4,22 @@
 
 use serde::Serialize;
 
-use super::{ClientProcess, ReadRecord};
+use super::{ClientProcess, ConsumerSnapshot, ConsumerState, MembershipSnapshot, ReadRecord, Snapshot};
 use crate::error::KafkaError;
-use crate::group::ClientMemberState;
+use crate::group::{ClientMemberState, GroupType};
 use crate::ids::{Name, TopicPartition};
 use crate::record::internal::RecordState;
 use crate::share::AcknowledgeType;
-use crate::time::Time;
+use crate::time::{Duration, Time};
+
+impl Snapshot {
+    /// Lists the share consumers after the other consumers too, for code that treats all members of groups alike.
+    #[must_use]
+    pub fn with_share_members(mut self) -> Snapshot {
+        self.consumers.extend(self.share_consumers.iter().map(ShareConsumerSnapshot::as_member));
+        self
+    }
+}
 
 /// A share partition: one share group's state for one partition.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -103,6 +112,41 @@ pub struct ShareConsumerSnapshot {
     pub recent: Vec<ReadRecord>,
     /// When the next heartbeat is due.
     pub heartbeat_due: Option<Time>,
+    /// What the consumer as a whole is doing. `state` is only that of its membership.
+    pub consumer_state: ConsumerState,
+    /// The subscribed topics, with the partition count in its metadata.
+    pub metadata: Vec<(Name, Option<u32>)>,
+}
+
+impl ShareConsumerSnapshot {
+    fn as_member(&self) -> ConsumerSnapshot {
+        ConsumerSnapshot {
+            name: self.name.clone(),
+            is_paused: self.is_paused,
+            process: self.process,
+            error: self.error.clone(),
+            read_count: self.read_count,
+            recent: self.recent.clone(),
+            membership: Some(MembershipSnapshot {
+                group: self.group.clone(),
+                protocol: GroupType::Share,
+                member: self.member.clone(),
+                state: self.state,
+                generation: self.epoch,
+                owned: self.assigned.clone(),
+                topics: self.topics.clone(),
+                busy_until: self.working_on.as_ref().map(|work| work.until),
+                heartbeat_due: self.heartbeat_due,
+                is_closed: self.is_closed,
+                ..MembershipSnapshot::default()
+            }),
+            state: self.consumer_state,
+            is_subscribed: !self.topics.is_empty(),
+            topics: self.metadata.clone(),
+            processing: self.working_on.as_ref().map_or(Duration::ZERO, |work| work.until.since(work.since)),
+            ..ConsumerSnapshot::default()
+        }
+    }
 }
 
 /// A record that `poll` has returned to the application.

@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::TopicPartition;
-use engine::inspection::Timer;
 use engine::snapshot::{
-    BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot, ProducerSnapshot, TopicSnapshot,
+    BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot, ProducerSnapshot, Timer, TopicSnapshot,
 };
 use engine::{EventKind, Snapshot};
 use picture::{Icon, ItemId, Tone};

@@ -3,8 +3,7 @@
 use std::ops::Range;
 
 use engine::event::Api;
-use engine::inspection::Timer;
-use engine::snapshot::{BrokerSnapshot, BrokerState, LogRecord, PartitionSnapshot, ReplicaSnapshot};
+use engine::snapshot::{BrokerSnapshot, BrokerState, LogRecord, PartitionSnapshot, ReplicaSnapshot, Timer};
 use engine::{Command, Event, EventKind, NodeId, Snapshot, Time};
 use picture::{ItemId, Tone};
 use viewkit::layout::Attention;

@@ -1,6 +1,6 @@
 //! The countdown of a replica: until its broker's session expires, or until the leader removes it from the ISR.
 
-use engine::inspection::{Owner, Timer, TimerKind};
+use engine::snapshot::{Owner, Timer, TimerKind};
 use messages::tr;
 use picture::ItemId;
 use viewkit::Wait;
@@ -30,5 +30,5 @@ fn removal<'a>(model: &Model<'a>, replica: &Replica<'_>) -> Option<&'a Timer> {
     if !lags || is_stepped || model.leader().is_none_or(|leader| model.is_stalled(leader)) {
         return None;
     }
-    model.input.run().inspection().timer(TimerKind::ReplicaLag, &Owner::Broker(replica.id))
+    model.input.run().snapshot.timer(TimerKind::ReplicaLag, &Owner::Broker(replica.id))
 }

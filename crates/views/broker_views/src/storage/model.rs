@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use engine::config_view::ConfigEntry;
+use engine::config_view::{ConfigEntry, ConfigsOf};
 use engine::event::{DeleteReason, RollReason, TopicPartition};
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
@@ -83,9 +83,9 @@ impl<'a> Model<'a> {
         let topic = &*replica.topic.name;
         let number = replica.partition.partition;
         // A broker creates the directory a moment after the controller creates the partition.
-        let log = run.disks.log(replica.broker, topic, number).unwrap_or_else(|| empty_log(replica)).into();
+        let log = run.timeline().log_view(replica.broker, topic, number).unwrap_or_else(|| empty_log(replica)).into();
         let name = format!("{topic}-{number}");
-        let configs = Rc::new(run.disks.topic_configs(topic));
+        let configs = Rc::new(run.timeline().configs(&ConfigsOf::Topic(topic.to_owned())).unwrap_or_default());
         let mut model = Model { input, run, replica, name, log, query: Query::Files, is_chosen: true, configs };
         let is_limited = |name: &&str| replica.topic.configs.get(*name).is_some_and(|value| &**value != "-1");
         model.query = match input.subject.selection.as_deref().and_then(Query::parse) {
@@ -228,7 +228,7 @@ impl<'a> Model<'a> {
     }
 
     pub fn batches(&self, segment: u64) -> Vec<BatchInSegment> {
-        self.run.disks.batches(&self.log, segment)
+        self.run.timeline().batches(self.log.broker, &self.log.topic, self.log.partition, segment)
     }
 
     /// The timestamp of a segment's first batch, from which `segment.ms` counts.

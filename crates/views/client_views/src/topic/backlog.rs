@@ -10,11 +10,11 @@ use super::words;
 
 /// Returns how many records of a consumer's latest poll are unprocessed, by partition. Returns nothing if the view's
 /// optional `backlog` layer is off.
-fn polled<'a>(model: &Model<'a>, consumer: &ConsumerSnapshot) -> &'a [(TopicPartition, u64)] {
+fn polled<'a>(model: &Model<'_>, consumer: &'a ConsumerSnapshot) -> &'a [(TopicPartition, u64)] {
     if !model.layers.backlog || consumer.process != ClientProcess::Running {
         return &[];
     }
-    model.run.inspection().consumer(&consumer.name).map_or(&[], |inspected| &inspected.unprocessed)
+    &consumer.unprocessed
 }
 
 pub fn unprocessed(model: &Model<'_>, consumer: &ConsumerSnapshot) -> u64 {

@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use config_keys::{Configured, Key};
-use engine::inspection::{ConsumerState, TimerKind};
-use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, ConsumerState, PositionSnapshot, TimerKind};
 use engine::{Command, NodeId};
 use messages::{msg, tr, trn};
 use moves::actions;
@@ -154,7 +153,7 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
 fn shared_status(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
     let input = &model.input;
     let name = &*consumer.name;
-    let trouble = match model.run.inspection().consumer(name)?.state {
+    let trouble = match model.run.snapshot.consumer(name)?.state {
         // The card says more about these, such as the lag or the call that was just made.
         ConsumerState::NotPolling | ConsumerState::Leaving if model.run.audit.refusal_of(name).is_none() => None,
         ConsumerState::NotStarted if !model.layers.whole_system => None,

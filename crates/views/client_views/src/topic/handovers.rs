@@ -49,8 +49,10 @@ pub fn incoming<'a>(model: &Model<'a>, place: usize) -> Vec<(&'a str, u32)> {
     let consumer = &model.consumers[place];
     let Some(stuck) = stuck(model, consumer.name, status::Part::Waits) else { return Vec::new() };
     let group = consumer.group.and_then(|group| model.run.snapshot.group(group));
-    let is_own = |id: &str| model.run.inspection().member(id).is_some_and(|it| *it.consumer == *consumer.name);
-    let members = group.into_iter().flat_map(|group| &group.members).filter(|member| is_own(&member.member));
+    let members = group
+        .into_iter()
+        .flat_map(|group| &group.members)
+        .filter(|member| member.consumer.as_deref() == Some(&*consumer.name));
     let target = members.flat_map(|member| &member.target).map(|it| (&*it.topic, it.partition));
     target.filter(|partition| held(&stuck).any(|other| other == *partition)).collect()
 }

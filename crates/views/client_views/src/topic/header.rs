@@ -27,7 +27,7 @@ fn is_growing(model: &Model<'_>, topic: &Topic<'_>) -> bool {
     let name = topic.name;
     let count = topic.partition_count();
     let pending = model.run.past.iter().rev().take_while(|event| model.input.now < event.moment.time + ADMIN_TIMEOUT);
-    model.run.refusal.is_none()
+    model.run.refusal().is_none()
         && pending.filter_map(events::command).any(|command| match command {
             Command::CreatePartitions { topic, partitions, .. } => topic == name && *partitions as usize > count,
             _ => false,

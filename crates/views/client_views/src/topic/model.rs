@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::event::TopicPartition;
-use engine::inspection::{ConsumerState, TimerKind};
-use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, ConsumerState, ProducerSnapshot, TimerKind};
 use engine::{Command, Event, EventKind};
 use litemap::LiteMap;
 use moves::actions;
@@ -355,19 +354,19 @@ impl<'a> Model<'a> {
 
     /// Whether a consumer still has partitions that its group has taken away, because it has not polled since.
     pub fn has_lost_partitions(&self, consumer: &ConsumerSnapshot) -> bool {
-        let inspection = self.run.inspection();
-        let is_member = || inspection.members.iter().any(|member| member.consumer == consumer.name);
-        inspection.consumer(&consumer.name).is_some_and(|own| match own.state {
+        match consumer.state {
             ConsumerState::TimedOut => true,
-            ConsumerState::Frozen | ConsumerState::NotPolling => own.is_subscribed && !is_member(),
+            ConsumerState::Frozen | ConsumerState::NotPolling => {
+                consumer.is_subscribed && !self.run.snapshot.is_member(&consumer.name)
+            }
             _ => false,
-        })
+        }
     }
 
     /// The number of records in a log. Transaction markers are not records.
     pub fn record_count(&self, log: &Log<'_>) -> u64 {
         let partition = TopicPartition { topic: log.topic.into(), partition: log.number };
-        log.state.map_or(0, |state| explain::record_count(self.run.disks.evidence(), &partition, state))
+        log.state.map_or(0, |state| explain::record_count(self.run.timeline().evidence(), &partition, state))
     }
 
     /// Whether the beat may be an assignment. A new owner reports position 0 until it has fetched the committed offset.

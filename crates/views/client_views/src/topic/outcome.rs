@@ -9,9 +9,8 @@ use audit::{Availability, Harm};
 use engine::EventKind;
 use engine::event::TopicPartition;
 use engine::group::GroupState;
-use engine::inspection::TimerKind;
 use engine::share::RecordState;
-use engine::snapshot::{ClientProcess, ConsumerSnapshot};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, TimerKind};
 use messages::{tr, trn};
 use moves::actions;
 use picture::Tone;
@@ -244,7 +243,7 @@ fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&
 
 /// Whether a group or standalone consumer will find new partitions at its next metadata refresh.
 fn has_stale_metadata(model: &Model<'_>, reader: usize) -> bool {
-    let mut timers = model.members(reader).flat_map(|now| model.run.inspection().timers_of_consumer(&now.name));
+    let mut timers = model.members(reader).flat_map(|now| model.run.snapshot.timers_of_consumer(&now.name));
     timers.any(|timer| timer.kind == TimerKind::Metadata)
 }
 

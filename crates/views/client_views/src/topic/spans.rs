@@ -6,7 +6,7 @@ use std::ops::Range;
 use audit::Harm;
 use engine::event::TopicPartition;
 use engine::group::GroupEvent;
-use engine::{Command, Event, EventKind};
+use engine::{Event, EventKind};
 use messages::{tr, trn};
 use picture::{Area, Item, Part, Picture, Shade, Swatch, Tone};
 use viewkit::Font;
@@ -16,7 +16,7 @@ use super::layout::Layout;
 use super::model::Model;
 use super::{pipeline, words};
 
-/// The events at the start of the past that are searched for first reads, and those at its end for repeated ones.
+/// The latest events that are searched for repeated reads.
 const EVENTS_MAX: usize = 2_000;
 
 /// What happened to a stretch.
@@ -112,7 +112,7 @@ impl Span<'_> {
 pub fn find<'a>(model: &Model<'a>) -> Vec<Span<'a>> {
     let readers: BTreeMap<&str, usize> =
         BTreeMap::from_iter(model.consumers.iter().map(|each| (each.name, each.reader)));
-    let mut spans = skipped(model, &readers);
+    let mut spans = skipped(model);
 
     // Add the records that were read again. The engine reports them only for groups.
     let past = model.run.past;
@@ -215,59 +215,37 @@ fn key(partition: &TopicPartition) -> (&str, u32) {
     (&partition.topic, partition.partition)
 }
 
-/// No event reports where a reader starts, so this goes by its first read, or by its position until it has read.
-fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'a>> {
-    let run = model.run;
+/// The records between the start of each log and the place where a reader started.
+fn skipped<'a>(model: &Model<'a>) -> Vec<Span<'a>> {
+    let clients = || model.consumers.iter().filter_map(|each| Some((each.reader, each.now?)));
 
-    // Find the lowest offset that each reader has read in each partition.
-    let mut first_reads = BTreeMap::new();
-    let mut is_whole = false;
-    let mut has_ended = false;
-    let mut reported = vec![0; model.readers.len()];
-    for event in run.past.iter().take(EVENTS_MAX) {
-        match &event.kind {
-            EventKind::TopicCreated { .. } => is_whole = true,
-            EventKind::Group(GroupEvent::ConsumerClosed { .. }) => has_ended = true,
-            EventKind::CommandApplied { command, .. } => has_ended |= matches!(**command, Command::Crash { .. }),
-            EventKind::RecordsRead { consumer, partition, first_offset, records } => {
-                if let Some(reader) = readers.get(&**consumer) {
-                    let first = first_reads.entry((*reader, key(partition))).or_insert(*first_offset);
-                    *first = (*first).min(*first_offset);
-                    reported[*reader] += records.len() as u64;
-                }
-            }
-            _ => {}
+    // A group started at the lowest offset that any of its members has read.
+    let mut starts = BTreeMap::new();
+    for (reader, client) in clients() {
+        for (partition, offset) in client.first_reads.iter() {
+            let start = starts.entry((reader, key(partition))).or_insert(*offset);
+            *start = (*start).min(*offset);
         }
     }
 
-    // A reader that has not read anything yet starts at its position.
-    let mut reads = vec![0; model.readers.len()];
-    let running = || model.consumers.iter().filter_map(|each| Some((each.reader, each.now?)));
-    running().for_each(|(reader, now)| reads[reader] += now.read_count);
-    for (reader, now) in running().filter(|(reader, _)| reads[*reader] == 0) {
-        for at in now.positions.iter().filter(|at| at.position > 0) {
-            first_reads.entry((reader, (&*at.topic, at.partition))).or_insert(at.position);
+    // Where it has read nothing yet, it will start at its position.
+    for (reader, client) in clients() {
+        for at in client.positions.iter().filter(|at| at.is_known) {
+            starts.entry((reader, (&*at.topic, at.partition))).or_insert(at.position);
         }
     }
 
     // A `read_committed` consumer passes over aborted records without missing anything.
-    first_reads.retain(|(own, _), first| {
-        is_whole && *first > 0 && !running().any(|(reader, now)| reader == *own && now.skipped_count > 0)
-    });
+    for (reader, _) in clients().filter(|(_, client)| client.skipped_count > 0) {
+        starts.retain(|(own, _), _| *own != reader);
+    }
 
-    // The skipped records are those between the log start and the first read.
-    let span = |((reader, partition), first): ((usize, (&'a str, u32)), u64)| {
+    let span = |((reader, partition), start): ((usize, (&'a str, u32)), u64)| {
         let log = model.topics.iter().find(|topic| topic.name == partition.0)?.log(partition.1);
-        let spec = run.scenario.topics.iter().find(|spec| spec.name == log.topic);
-        let mut preloads = spec.into_iter().flat_map(|spec| &spec.preloads);
-        // Reading filler leaves no event, so a consumer that has ended or has unreported reads may have read it.
-        let has_filler = preloads.any(|preload| preload.partition == log.number && preload.records.is_some());
-        let is_unknown = has_filler && (reads[reader] != reported[reader] || has_ended);
-        let offsets = log.start..first.min(log.end);
-        let span = Span { kind: Kind::BeforeStart, reader: Some(reader), partition, offsets };
-        (!is_unknown && !span.offsets.is_empty()).then_some(span)
+        let offsets = log.start..start.min(log.end);
+        (!offsets.is_empty()).then_some(Span { kind: Kind::BeforeStart, reader: Some(reader), partition, offsets })
     };
-    first_reads.into_iter().filter_map(span).collect()
+    starts.into_iter().filter(|(_, start)| *start > 0).filter_map(span).collect()
 }
 
 /// A box that says what its records are, if that fits. It is striped unless they were only replayed.

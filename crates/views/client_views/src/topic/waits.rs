@@ -1,7 +1,6 @@
 //! Chooses the engine's timer that each card counts down.
 
-use engine::inspection::{Owner, TimerKind};
-use engine::snapshot::{BrokerSnapshot, ConsumerSnapshot, ProducerSnapshot};
+use engine::snapshot::{BrokerSnapshot, ConsumerSnapshot, Owner, ProducerSnapshot, TimerKind};
 use engine::{Duration, Time};
 use messages::tr;
 use picture::{ItemId, Tone};
@@ -27,7 +26,7 @@ pub fn metadata_refresh(run: &Run<'_>, producer: &ProducerSnapshot, topic: &Topi
     if !is_stale || !producers::is_running(producer) {
         return None;
     }
-    let timer = run.inspection().timer(TimerKind::Metadata, &Owner::Producer(producer.name.clone()))?;
+    let timer = run.snapshot.timer(TimerKind::Metadata, &Owner::Producer(producer.name.clone()))?;
     Some(Wait::on_owner(timer, format!("metadata:{}", producer.name)))
 }
 
@@ -43,14 +42,14 @@ fn abandoned_transaction(run: &Run<'_>, producer: &ProducerSnapshot) -> Option<W
     if owners.any(producers::is_running) {
         return None;
     }
-    let timer = run.inspection().timer(TimerKind::Transaction, &Owner::Transaction(id.clone()))?;
+    let timer = run.snapshot.timer(TimerKind::Transaction, &Owner::Transaction(id.clone()))?;
     Some(Wait::on_owner(timer, format!("transaction:{}", producer.name)))
 }
 
 pub fn of_consumer(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wait> {
     // The plainest form has not introduced groups, so a pause is only a pause until the timeout is near.
     let is_only_paused = consumer.is_paused && model.is_plain();
-    model.run.inspection().timers_of_consumer(&consumer.name).find_map(|timer| {
+    model.run.snapshot.timers_of_consumer(&consumer.name).find_map(|timer| {
         let subject = match timer.kind {
             TimerKind::PollInterval if is_only_paused && timer.until > model.input.now + NEAR => return None,
             TimerKind::PollInterval | TimerKind::PollCheck => "poll",
@@ -65,6 +64,6 @@ pub fn of_consumer(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wai
 
 /// The end of an unreachable broker's session, when its partitions get new leaders.
 pub fn of_broker(input: &Input<'_>, broker: &BrokerSnapshot) -> Option<Wait> {
-    let timer = input.run().inspection().timer(TimerKind::BrokerSession, &Owner::Broker(broker.id))?;
+    let timer = input.run().snapshot.timer(TimerKind::BrokerSession, &Owner::Broker(broker.id))?;
     input.shows_future.then(|| Wait::on_owner(timer, format!("session:{}", ItemId::Broker(broker.id))))
 }

@@ -44,7 +44,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
 /// Infers the offset of the first buffered record, because the snapshot contains only a count. This works only if the
 /// consumer reads a single log without gaps and has not called `seek()` since the fetch.
 fn first_record<'a>(model: &Model<'_>, member: &'a Member<'_>, count: u64) -> Option<(&'a TopicPartition, u64)> {
-    let [(partition, first)] = &member.poll.positions[..] else { return None };
+    let [(partition, first)] = &member.positions[..] else { return None };
     let log = model.logs.iter().find(|log| log.partition == *partition)?;
     let mut events = model.input.run().past.iter().map(|event| &event.kind);
     let latest = events.rfind(|event| steps::holding(event).is_some_and(|it| it.0 == member.name))?;

@@ -1,8 +1,7 @@
 //! Draws a consumer's box (card), with its name, heartbeat, buttons, status, current batch and timers.
 
 use config_keys::{Configured, Key};
-use engine::inspection::ConsumerState;
-use engine::snapshot::ClientProcess;
+use engine::snapshot::{ClientProcess, ConsumerState};
 use messages::{Language, tr};
 use moves::actions;
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks};
@@ -74,7 +73,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
 
     // The middle of the card shows the current batch, the consumer's history or its latest calls.
     let is_about_calls = model.input.subject.names_layer(CALLBACKS);
-    let has_work = !member.batch.is_empty() || !(is_about_calls || member.poll.positions.is_empty());
+    let has_work = !member.batch.is_empty() || !(is_about_calls || member.positions.is_empty());
     let calls = Calls::of(model, member);
     // If the status line is empty, move the record boxes up into it.
     let lift = if calls.is_none() && wordings[0].is_empty() { line.height / 2.0 } else { 0.0 };

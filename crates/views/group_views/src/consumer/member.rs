@@ -2,10 +2,8 @@
 
 use audit::{Progress, Span};
 use engine::event::TopicPartition;
-use engine::inspection::ConsumerState;
 use engine::scenario::ConsumerSpec;
-use engine::simulation::evidence::PollLoop;
-use engine::snapshot::{ConsumerSnapshot, MembershipSnapshot};
+use engine::snapshot::{ConsumerSnapshot, ConsumerState, MembershipSnapshot, PollLoop};
 use moves::variation;
 use viewkit::{Find, Input};
 
@@ -38,6 +36,8 @@ pub struct Member<'a> {
     pub spec: Option<ConsumerSpec>,
     /// The state of the poll loop. Empty once the consumer has stopped.
     pub poll: PollLoop,
+    /// The positions that are known. Empty once the consumer has stopped.
+    pub positions: Vec<(TopicPartition, u64)>,
     pub progress: Progress,
     /// The current batch, in processing order.
     pub batch: Vec<Held>,
@@ -47,15 +47,16 @@ impl<'a> Member<'a> {
     pub fn new(input: &Input<'a>, group: &str, name: &'a str) -> Member<'a> {
         let run = input.run();
         let client = run.snapshot.consumer(name);
-        let inspected = run.inspection().consumer(name);
-        let state = match inspected.map_or(ConsumerState::NotStarted, |inspected| inspected.state) {
+        let state = match client.map_or(ConsumerState::NotStarted, |client| client.state) {
             ConsumerState::Crashed => ConsumerState::Crashed,
             _ if run.audit.refusal_of(name).is_some() => ConsumerState::Failed,
             state => state,
         };
         let is_resting = state == ConsumerState::NotPolling && client.is_some_and(|client| run.is_resting(client));
-        let is_late = inspected.is_some_and(|inspected| inspected.poll_deadline.is_some());
-        let poll = if state.is_alive() { run.disks.evidence().poll_loop(name) } else { None }.unwrap_or_default();
+        let is_late = client.is_some_and(|client| client.poll_deadline.is_some());
+        let running = if state.is_alive() { client } else { None };
+        let poll = running.map(|client| client.poll.clone()).unwrap_or_default();
+        let positions = running.into_iter().flat_map(ConsumerSnapshot::known_positions).collect();
         let progress = client.map(|client| run.audit.progress(&client.name)).unwrap_or_default();
         let mut spans = Vec::new();
         for (partition, span) in &poll.batch {
@@ -66,7 +67,7 @@ impl<'a> Member<'a> {
         // A member that starts later has configs too, and the switches show them.
         let spec =
             run.starts.consumer(name, run.snapshot.moment).or_else(|| run.starts.consumer(name, run.last.moment));
-        Member { name, title, state, is_resting, is_late, client, spec, poll, progress, batch }
+        Member { name, title, state, is_resting, is_late, client, spec, poll, positions, progress, batch }
     }
 
     pub fn membership(&self) -> Option<&'a MembershipSnapshot> {
@@ -74,7 +75,7 @@ impl<'a> Member<'a> {
     }
 
     pub fn position(&self, partition: &TopicPartition) -> Option<u64> {
-        self.poll.positions.iter().find(|(own, _)| own == partition).map(|(_, position)| *position)
+        self.positions.iter().find(|(own, _)| own == partition).map(|(_, position)| *position)
     }
 
     /// Whether the consumer is running and has called `pause()` on this partition.

@@ -48,7 +48,7 @@ fn partitions(run: &Run<'_>, group: &str, members: &[Member<'_>]) -> Vec<TopicPa
         clients.flat_map(|it| &it.membership).flat_map(|it| &it.topics).map(|it| &**it).collect();
     let specs = members.iter().flat_map(|member| &member.spec);
     names.extend(specs.flat_map(|spec| spec.subscribe.iter().chain(&spec.assign)).map(String::as_str));
-    let mut all: Vec<_> = members.iter().flat_map(|member| &member.poll.positions).map(|it| it.0.clone()).collect();
+    let mut all: Vec<_> = members.iter().flat_map(|member| &member.positions).map(|it| it.0.clone()).collect();
     for topic in run.snapshot.topics.iter().chain(&run.last.topics).filter(|topic| !topic.is_internal) {
         let own =
             topic.partitions.iter().map(|it| TopicPartition { topic: topic.name.clone(), partition: it.partition });
@@ -142,7 +142,7 @@ impl<'a> Model<'a> {
 
     pub fn key(&self, partition: &TopicPartition, offset: u64) -> Option<String> {
         let run = self.input.run();
-        let record = run.audit.record_at(partition, offset, run.disks.evidence())?;
+        let record = run.audit.record_at(partition, offset, run.timeline().evidence())?;
         record.key_text.as_deref().filter(|key| !key.is_empty()).map(str::to_owned)
     }
 

@@ -5,7 +5,7 @@
 use audit::Harm;
 use config_keys::{Configured, Key};
 use engine::group::{ClientMemberState, GroupEvent};
-use engine::inspection::ConsumerState;
+use engine::snapshot::ConsumerState;
 use engine::{Duration, Event, EventKind};
 use messages::{sentences, trn};
 use picture::Picture;
@@ -99,7 +99,7 @@ fn progress<'a>(model: &Model<'a>) -> ConsumerClaim<'a> {
     let records = model.record_count();
     // Without a committed offset, `auto.offset.reset` decides where the group resumes after a crash.
     let resumes = model.stretches().all(|(log, it)| it.fate != Fate::Uncommitted || log.committed.is_some());
-    let can_crash = model.input.shows_future && model.members.iter().any(|member| !member.poll.positions.is_empty());
+    let can_crash = model.input.shows_future && model.members.iter().any(|member| !member.positions.is_empty());
     let is_on_time = is_about_deadline(model) && poll_timeouts(model) == 0;
     let is_busy = model.members.iter().flat_map(|member| &member.batch).any(|held| held.stage != ProcessingState::Done);
     let keys = |fate: Fate| model.keys(&[fate]);
@@ -157,7 +157,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
 
     // Report the values of each member.
     for member in &model.members {
-        picture.fact(format!("position.{}", member.name), member.poll.positions.iter().map(|it| it.1).sum::<u64>());
+        picture.fact(format!("position.{}", member.name), member.positions.iter().map(|it| it.1).sum::<u64>());
         picture.fact(format!("read.{}", member.name), member.client.map_or(0, |client| client.read_count));
         picture.fact(format!("batch.{}", member.name), member.batch_size());
         describe_full_batch(picture, model, member);

@@ -195,7 +195,7 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
 
     // Preloaded filler records are in no event, so their polls are woven in by their moments.
     let since = if skipped > 0 { recent[0].moment.time } else { Time::ZERO };
-    let fillers = run.archive.source().0.observer().filler_polls();
+    let fillers = run.timeline().observer().filler_polls();
     let fillers = fillers.filter(|poll| *poll.consumer == *name && poll.moment.time >= since);
     let fillers = Vec::from_iter(fillers.filter(|poll| poll.moment <= run.snapshot.moment));
     let mut waiting = fillers.iter().peekable();

@@ -1,7 +1,7 @@
 //! Draws the timers at the bottom of a consumer's box (card): the poll deadline, the next commit and any other
 //! countdown.
 
-use engine::inspection::{ConsumerState, Owner, Timer, TimerKind};
+use engine::snapshot::{ConsumerState, Owner, Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::{Language, tr};
 use picture::{Area, Item, ItemId, Picture, Shade, Tone};
@@ -19,7 +19,7 @@ const TWO_LINES_FROM: f32 = 36.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut area: Area) {
     let input = &model.input;
-    let timers = input.run().inspection().timers_of_consumer(member.name);
+    let timers = input.run().snapshot.timers_of_consumer(member.name);
     let timers = Vec::from_iter(timers.filter(|timer| timer.until > input.now));
 
     // A session timeout or the initial rebalance delay takes the whole area.
@@ -62,7 +62,7 @@ fn countdown(picture: &mut Picture, model: &Model<'_>, timer: &Timer, id: String
 
 fn initial_delay<'a>(model: &Model<'a>, member: &Member<'_>) -> Option<&'a Timer> {
     let owner = Owner::Group(model.coordinated()?.group.clone());
-    let timer = model.input.run().inspection().timer(TimerKind::InitialDelay, &owner)?;
+    let timer = model.input.run().snapshot.timer(TimerKind::InitialDelay, &owner)?;
     (member.state.sends_heartbeats() && timer.until > model.input.now).then_some(timer)
 }
 

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::event::TopicPartition;
 use engine::group::{Callback, ClientMemberState, GroupType};
-use engine::inspection::ConsumerState;
-use engine::snapshot::{ClientProcess, GroupMemberSnapshot, HeldRecord};
+use engine::snapshot::{ClientProcess, ConsumerState, GroupMemberSnapshot, HeldRecord};
 use engine::{Snapshot, Time};
 
 use super::model::Model;
@@ -105,8 +104,8 @@ pub fn all<'a>(model: &Model<'a>) -> Vec<Member<'a>> {
     let records = || model.group.into_iter().flat_map(|group| &group.members);
     let by_id: BTreeMap<&str, _> = BTreeMap::from_iter(records().map(|record| (&*record.member, record)));
     let by_client: BTreeMap<&str, _> = BTreeMap::from_iter(records().map(|record| (&*record.client, record)));
-    let inspection = run.inspection();
-    let states: BTreeMap<&str, _> = BTreeMap::from_iter(inspection.consumers.iter().map(|own| (&*own.name, own.state)));
+    let states: BTreeMap<&str, _> =
+        BTreeMap::from_iter(run.snapshot.consumers.iter().map(|own| (&*own.name, own.state)));
 
     // Match a client to its membership by member id, or else by client id.
     let member = |(place, name): (usize, &&str)| {
@@ -120,9 +119,10 @@ pub fn all<'a>(model: &Model<'a>) -> Vec<Member<'a>> {
     let mut members: Vec<Member<'a>> = roster.names.iter().enumerate().map(member).collect();
 
     // Attach the memberships of earlier processes. Of several, keep the one whose session expires first.
-    for replaced in inspection.members.iter().filter(|known| !known.is_current) {
-        let record = by_id.get(&*replaced.id).copied().filter(|record| !record.is_joining);
-        let (Some(record), Some(place)) = (record, roster.place(&replaced.consumer)) else { continue };
+    for replaced in run.snapshot.members().filter(|member| !member.is_current) {
+        let record = by_id.get(&*replaced.member).copied().filter(|record| !record.is_joining);
+        let place = replaced.consumer.as_ref().and_then(|name| roster.place(name));
+        let (Some(record), Some(place)) = (record, place) else { continue };
         let old = &mut members[place].old_record;
         *old = old.iter().copied().chain([record]).min_by_key(|record| record.session_ends);
     }

@@ -3,7 +3,7 @@
 use audit::Harm;
 use engine::Time;
 use engine::group::{GroupState, GroupType};
-use engine::inspection::ConsumerState;
+use engine::snapshot::ConsumerState;
 use messages::tr;
 use viewkit::explain::{Color, Source};
 use viewkit::layout::Leeway;

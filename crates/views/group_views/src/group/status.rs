@@ -1,7 +1,7 @@
 //! What a member is doing, in a line for its card.
 
 use engine::group::{Callback, ClientMemberState, GroupState, GroupType};
-use engine::inspection::ConsumerState;
+use engine::snapshot::ConsumerState;
 use messages::{tr, trn};
 use picture::{Icon, Tone};
 use viewkit::Find;

@@ -1,7 +1,7 @@
 //! What a group is waiting for, as countdowns.
 
 use engine::group::{ClientMemberState, GroupState, GroupType};
-use engine::inspection::{Owner, Timer, TimerKind};
+use engine::snapshot::{Owner, Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::{Language, tr};
 use picture::{Area, Item, Part, Picture, Tone};
@@ -112,7 +112,7 @@ fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
 /// The initial rebalance delay, or the rebalance timeout if no earlier timeout will open the barrier.
 fn barrier(model: &Model<'_>, timeouts: &[Entry]) -> Option<Entry> {
     let owner = Owner::Group(model.group?.group.clone());
-    let timer = model.input.run().inspection().timers.iter().find(|timer| timer.owner == owner)?;
+    let timer = model.input.run().snapshot.timers.iter().find(|timer| timer.owner == owner)?;
     let awaited = model.awaited();
     let outlasts = |entry: &Entry| entry.until >= timer.until && entry.member.is_some_and(|it| awaited.contains(&it));
     let is_next = timer.kind == TimerKind::InitialDelay || timeouts.iter().any(outlasts);
@@ -132,7 +132,7 @@ fn of_problem(model: &Model<'_>) -> Option<Entry> {
 
 /// The timeouts that are running, the earliest first. Without any, the next step of a rebalance.
 fn all(model: &Model<'_>) -> Vec<Entry> {
-    let timers = &model.input.run().inspection().timers;
+    let timers = &model.input.run().snapshot.timers;
     let mut waits = Vec::from_iter(timers.iter().filter_map(|timer| timeout(model, timer)));
     waits.extend(barrier(model, &waits));
     waits.extend(of_problem(model));

@@ -5,8 +5,7 @@ use std::ops::Range;
 use audit::Harm;
 use engine::Time;
 use engine::event::TopicPartition;
-use engine::inspection::ConsumerInspection;
-use engine::snapshot::{LogRecord, PartitionSnapshot};
+use engine::snapshot::{ConsumerSnapshot, LogRecord, PartitionSnapshot};
 use viewkit::Run;
 
 use super::{Ledger, Roster};
@@ -58,7 +57,7 @@ pub fn backlogs<'a>(run: &Run<'a>, roster: &Roster<'_>, ledger: &Ledger, now: Ti
     }
 
     // Move back over the records that were polled but not processed.
-    for consumer in run.inspection().consumers.iter().filter(|consumer| !consumer.unprocessed.is_empty()) {
+    for consumer in run.snapshot.consumers.iter().filter(|consumer| !consumer.unprocessed.is_empty()) {
         if roster.place(&consumer.name).is_some() {
             hold_back(&mut next, ledger, consumer);
         }
@@ -85,13 +84,13 @@ pub fn backlogs<'a>(run: &Run<'a>, roster: &Roster<'_>, ledger: &Ledger, now: Ti
 }
 
 /// `poll()` moves the position past a whole batch. The records that the application has not reached are still unread.
-fn hold_back(next: &mut [u64], ledger: &Ledger, consumer: &ConsumerInspection) {
+fn hold_back(next: &mut [u64], ledger: &Ledger, consumer: &ConsumerSnapshot) {
     // The first unprocessed record is in the application's hands, so it is no longer waiting.
     let mut in_hand = 1;
     for (partition, count) in &consumer.unprocessed {
         let waiting = count.saturating_sub(std::mem::take(&mut in_hand));
-        let position = consumer.positions.iter().find(|(own, _)| own == partition);
-        if let (Some(row), Some((_, position)), 1..) = (ledger.place(partition), position, waiting) {
+        let position = consumer.position(partition);
+        if let (Some(row), Some(position), 1..) = (ledger.place(partition), position, waiting) {
             next[row] = next[row].min(position.saturating_sub(waiting));
         }
     }
@@ -101,7 +100,7 @@ fn marker_count(run: &Run<'_>, partition: &TopicPartition, state: &PartitionSnap
     if offsets.is_empty() {
         return 0;
     }
-    let replica = state.leader.and_then(|leader| run.disks.evidence().replica(leader, partition));
+    let replica = state.leader.and_then(|leader| run.timeline().evidence().replica(leader, partition));
     let Some(replica) = replica.filter(|replica| replica.log.has_transactions()) else { return 0 };
     let batches = replica.log.batches_from(offsets.start).take_while(|batch| batch.base_offset < offsets.end);
     batches.filter(|batch| batch.control.is_some()).count() as u64

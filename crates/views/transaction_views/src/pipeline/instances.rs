@@ -1,14 +1,14 @@
 //! A card for each instance of the application: what it is doing, what it waits for, and Crash or Restart.
 
 use engine::group::ClientMemberState;
-use engine::inspection::{ConsumerState, ProducerCondition};
-use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, ConsumerState, ProducerCondition, ProducerSnapshot};
 use engine::transaction::{ClientState, TransactionEvent};
 use engine::{EventKind, NodeId, Time};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Icon, Item, ItemId, Part};
 use picture::{Picture, Point, Tone, marks};
+use viewkit::Find;
 use viewkit::layout::Attention;
 use viewkit::options::INSTANCE_PAGE;
 use viewkit::{Font, Offers, Press, font_size, gap, status};
@@ -144,7 +144,7 @@ pub fn producer<'a>(model: &Model<'a>, instance: &Instance) -> Option<&'a Produc
 
 /// A copier's producer is a process of its own.
 pub fn has_lost_producer(model: &Model<'_>, instance: &Instance) -> bool {
-    let state = model.run.inspection().producer(&instance.producer).map(|producer| producer.state);
+    let state = model.run.snapshot.producer(&instance.producer).map(|producer| producer.condition());
     model.application.is_copier && matches!(state, Some(ProducerCondition::Crashed | ProducerCondition::Closed))
 }
 
@@ -154,7 +154,7 @@ fn status(model: &Model<'_>, instance: &Instance) -> Line {
     let Some(consumer) = model.consumer(instance) else { return plain(Icon::Clock, &["Not started"]) };
 
     // Faults take priority over what the instance is doing.
-    let state = model.run.inspection().consumer(&instance.name).map(|consumer| consumer.state);
+    let state = model.run.snapshot.consumer(&instance.name).map(|consumer| consumer.state);
     if state != Some(ConsumerState::Failed) && has_lost_producer(model, instance) {
         return line(Icon::Cross, Tone::Bad, &["Its producer is down", "No producer"]);
     }

@@ -3,9 +3,9 @@
 //! The headline is the sentence above the picture. Reported values are named values that lessons can check.
 
 use audit::Harm;
-use engine::inspection::ConsumerState;
-use engine::snapshot::{ConsumerSnapshot, Fate};
+use engine::snapshot::{ConsumerSnapshot, ConsumerState, Fate};
 use picture::Picture;
+use viewkit::Find;
 use viewkit::explain::{Color, Source};
 use viewkit::{Claim, Context, Explanation, Kind, Outcome, header};
 
@@ -67,7 +67,7 @@ fn interrupted<'a>(model: &Model<'a>) -> Option<PipelineClaim<'a>> {
     let nouns = Context(model.nouns);
     let consumers = || instances.iter().filter(|it| !has_lost_producer(model, it)).filter_map(|it| model.consumer(it));
     let is_running = |it: &&ConsumerSnapshot| {
-        let state = model.run.inspection().consumer(&it.name).map(|inspected| inspected.state);
+        let state = model.run.snapshot.consumer(&it.name).map(|consumer| consumer.state);
         state.is_some_and(|state| state.is_alive() && state != ConsumerState::Frozen)
     };
     let running = || consumers().filter(is_running);

@@ -1,8 +1,9 @@
 //! The timeouts that an instance waits for, or that others wait for because it is gone.
 
 use engine::group::GroupEvent;
-use engine::inspection::{Owner, Timer, TimerKind};
+use engine::snapshot::{Owner, Timer, TimerKind};
 use engine::{Event, EventKind};
+use viewkit::Find;
 use viewkit::Wait;
 
 use super::application::Instance;
@@ -12,19 +13,19 @@ use super::model::Model;
 
 /// The one that ends first comes first.
 pub fn of(model: &Model<'_>, instance: &Instance) -> Vec<Wait> {
-    let inspection = model.run.inspection();
-    let Some(consumer) = inspection.consumer(&instance.name) else { return Vec::new() };
+    let snapshot = model.run.snapshot;
+    let Some(consumer) = snapshot.consumer(&instance.name) else { return Vec::new() };
     let is_running = consumer.state.sends_heartbeats() && !has_lost_producer(model, instance);
     let id = producer(model, instance).and_then(|producer| producer.transactional_id.as_ref());
     let is_own = |timer: &&Timer| match &timer.owner {
         Owner::Consumer(name) => *name == consumer.name,
-        Owner::Group(group) => is_running && consumer.group.as_ref() == Some(group),
+        Owner::Group(group) => is_running && consumer.group() == Some(group),
         // A running instance ends its transaction long before the timeout.
         Owner::Transaction(other) => !is_running && id == Some(other),
         _ => false,
     };
     let expired = expired_session(model, instance, is_running);
-    let timers = inspection.timers.iter().filter(is_own);
+    let timers = snapshot.timers.iter().filter(is_own);
     let mut waits = Vec::from_iter(expired);
     for wait in timers.filter_map(|timer| wait(timer, &instance.name)) {
         // An instance that has restarted several times has several old sessions.

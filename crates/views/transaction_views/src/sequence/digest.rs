@@ -75,7 +75,7 @@ fn services(api: Api, client: &NodeId, asked: &MessageDetails) -> (Service, Serv
 }
 
 impl Digest {
-    pub fn new(events: &[&Event], archive: &dyn Archive, interests: Interests) -> Digest {
+    pub fn new(events: &[&Event], archive: &Archive, interests: Interests) -> Digest {
         let (exchanges, places, clean_stops) = Default::default();
         let mut digest = Digest { interests, exchanges, places, omits_setup: false, clean_stops };
         // Matching requests to responses is slow, because reading a message's fields replays the simulation.
@@ -88,7 +88,7 @@ impl Digest {
         digest
     }
 
-    fn pair(&mut self, events: &[&Event], archive: &dyn Archive) {
+    fn pair(&mut self, events: &[&Event], archive: &Archive) {
         let mut phase = 0;
         let mut follows_broker_fault = false;
         for event in events {

@@ -2,8 +2,7 @@
 
 use engine::NodeId;
 use engine::event::Api;
-use engine::inspection::{Owner, ProducerCondition, Timer, TimerKind};
-use engine::snapshot::TransactionSnapshot;
+use engine::snapshot::{Owner, ProducerCondition, Timer, TimerKind, TransactionSnapshot};
 use viewkit::{Input, Wait};
 
 use super::scope::Scope;
@@ -13,7 +12,7 @@ pub fn next(input: &Input<'_>, scope: &Scope) -> Option<(Wait, Option<u32>)> {
     if !input.shows_future {
         return None;
     }
-    let mut running = input.run().inspection().timers.iter().filter(|timer| timer.until > input.now);
+    let mut running = input.run().snapshot.timers.iter().filter(|timer| timer.until > input.now);
     running.find_map(|timer| countdown(input, scope, timer))
 }
 
@@ -55,11 +54,11 @@ fn countdown(input: &Input<'_>, scope: &Scope, timer: &Timer) -> Option<(Wait, O
 /// Whether no producer can end an open transaction, and no request to end it is on its way.
 fn is_abandoned(input: &Input<'_>, open: &TransactionSnapshot) -> bool {
     let run = input.run();
-    let producers = run.snapshot.producers.iter().zip(&run.inspection().producers);
-    let mut owners = producers.filter(|(own, _)| own.transactional_id.as_ref() == Some(&open.transactional_id));
-    owners.all(|(own, inspected)| {
+    let producers = run.snapshot.producers.iter();
+    let mut owners = producers.filter(|own| own.transactional_id.as_ref() == Some(&open.transactional_id));
+    owners.all(|own| {
         let node = NodeId::Producer { name: own.name.clone() };
         let is_ending = run.snapshot.in_flight.iter().any(|request| request.api == Api::EndTxn && request.from == node);
-        inspected.state != ProducerCondition::Running && !is_ending
+        own.condition() != ProducerCondition::Running && !is_ending
     })
 }

@@ -4,13 +4,12 @@
 //! The headline is the sentence above the picture.
 
 use audit::UnevenWrite;
-use engine::inspection::ProducerCondition;
-use engine::snapshot::{ClientProcess, ProducerSnapshot, TransactionSnapshot};
+use engine::snapshot::{ClientProcess, ProducerCondition, ProducerSnapshot, TransactionSnapshot};
 use engine::transaction::{ClientState, MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, NodeId};
 use messages::tr;
 use picture::ItemId;
-use viewkit::{Claim as _, Outcome, as_sentence, switches};
+use viewkit::{Claim as _, Find, Outcome, as_sentence, switches};
 
 use super::claim::{Claim, Gap, Halt};
 use super::explained::explained;
@@ -245,7 +244,7 @@ fn offers_every_ending(model: &Model<'_>) -> bool {
 fn open<'a>(model: &Model<'_>, id: &str, key: Option<&'a str>, has_records: bool) -> Claim<'a> {
     let producers = model.participants.producers.iter().filter_map(|one| model.producer(&one.name));
     let owner = producers.filter(|one| id_of(one) == Some(id)).max_by_key(|one| one.producer_epoch);
-    let halt = owner.and_then(|owner| match model.input.run().inspection().producer(&owner.name)?.state {
+    let halt = owner.and_then(|owner| match model.input.run().snapshot.producer(&owner.name)?.condition() {
         ProducerCondition::Crashed => Some(Halt::Crashed),
         ProducerCondition::Frozen => Some(Halt::Frozen),
         ProducerCondition::Closed => Some(Halt::Closed),

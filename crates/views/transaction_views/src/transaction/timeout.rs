@@ -1,8 +1,7 @@
 //! `transaction.timeout.ms`: the countdown to the abort, and a gauge for a run in which a transaction times out.
 
 use config_keys::{Broker, Configured, Key};
-use engine::inspection::{Owner, Timer, TimerKind};
-use engine::snapshot::TransactionSnapshot;
+use engine::snapshot::{Owner, Timer, TimerKind, TransactionSnapshot};
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
 use messages::tr;
@@ -49,7 +48,7 @@ pub fn countdown(model: &Model<'_>) -> Option<Wait> {
 }
 
 fn abort_timer<'a>(input: &Input<'a>, known: &TransactionSnapshot) -> Option<&'a Timer> {
-    input.run().inspection().timer(TimerKind::Transaction, &Owner::Transaction(known.transactional_id.clone()))
+    input.run().snapshot.timer(TimerKind::Transaction, &Owner::Transaction(known.transactional_id.clone()))
 }
 
 /// The microseconds between a coordinator's checks for transactions that have timed out.

@@ -151,7 +151,7 @@ fn is_news(input: &Input<'_>) -> bool {
         Some(_) if options.is_narrated && options.explanation.as_deref().is_some_and(|lead| lead != "moved") => false,
         Some(Other::Beside(_)) => !options.is_narrated,
         Some(Other::Earlier(baseline)) => baseline.placements.switched.is_some_and(|(time, command_count)| {
-            let has_acted = input.run().disks.timeline().commands().len() > command_count;
+            let has_acted = input.run().timeline().commands().len() > command_count;
             let goes_on = options.is_live || options.is_narrated;
             !has_acted && time <= input.now && !(goes_on && time + NEWS <= input.now)
         }),

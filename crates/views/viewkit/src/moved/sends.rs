@@ -24,7 +24,7 @@ fn sent_count(snapshot: &Snapshot) -> u64 {
 /// Whether the snapshot has exactly the producers that the run starts. A restarted producer counts its sends from 0, and
 /// the sends of a pipeline's producer depend on what its consumer has read.
 fn has_every_instance(run: &Run<'_>) -> bool {
-    let timeline = run.disks.timeline();
+    let timeline = run.timeline();
     let by_user = timeline.commands().iter().filter(|timed| matches!(*timed.command, Command::Producer(_)));
     producers(timeline.scenario()).count() + by_user.count() == run.snapshot.producers.len()
 }

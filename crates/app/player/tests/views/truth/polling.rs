@@ -15,7 +15,7 @@ pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
         let Some(card) = screen.item(&format!("consumer:{}", consumer.name)) else { continue };
         let contents = screen.items_on(card);
         let says = |words: &str| contents.iter().flat_map(|it| texts(it)).any(|it| it.content().contains(words));
-        let has_batch = state.polls.get(&*consumer.name).is_some_and(|poll| !poll.batch.is_empty());
+        let has_batch = !consumer.poll.batch.is_empty();
         let callback = callback(state, consumer).filter(|_| screen.subject.shows("callbacks"));
         let rules = [
             ("batch not drawn", has_batch && contents.iter().all(|it| it.tone_as("batch").is_none())),
@@ -30,7 +30,7 @@ pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
 /// Returns the time since the last poll, if the figure requests it or the consumer will miss its poll deadline.
 fn time_since_poll(screen: &Screen<'_>, state: &State, consumer: &ConsumerSnapshot) -> Option<String> {
     let member = consumer.membership.as_ref().filter(|it| it.state == ClientMemberState::Stable)?;
-    let poll = state.polls.get(&*consumer.name)?;
+    let poll = &consumer.poll;
     let is_late = consumer.is_paused || member.busy_until > Some(poll.polled? + poll.interval_max?);
     let elapsed = state.now.since(poll.polled?);
     (is_late || screen.subject.shows("deadline")).then(|| units::duration(elapsed.0))

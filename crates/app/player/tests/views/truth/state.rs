@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use audit::{Audit, Harm};
 use engine::downtime::DowntimeTracker;
 use engine::group::GroupEvent;
-use engine::simulation::evidence::PollLoop;
 use engine::snapshot::{
     BrokerState, ClientProcess, ConsumerSnapshot, Fate, PartitionSnapshot, ReadRecord, TopicSnapshot,
 };
@@ -29,7 +28,6 @@ pub struct State {
     pub events: Vec<Event>,
     pub ownership: DowntimeTracker,
     /// The state of each poll loop, by consumer name.
-    pub polls: BTreeMap<String, PollLoop>,
     pub audit: Audit,
     /// The partitions of each stored key. This is filled only for the views that count split keys.
     pub keys: Vec<Spread>,
@@ -42,13 +40,11 @@ impl State {
         let (snapshot, audit) = (timeline.snapshot(RECORDS_MAX), timeline.observer().audit().clone());
         // This view also counts the records that were processed since the simulator's last queued event.
         let audit = if view == View::Consumer { audit.caught_up(timeline.evidence()) } else { audit };
-        let poll = |it: &ConsumerSnapshot| Some((it.name.to_string(), timeline.evidence().poll_loop(&it.name)?));
         let mut state = State {
             now: timeline.now(),
             scenario: timeline.scenario().clone(),
             events: events(timeline, view),
             ownership: timeline.observer().downtime().clone(),
-            polls: snapshot.consumers.iter().filter_map(poll).collect(),
             keys: if matches!(view, View::Topic | View::Overview) { spreads(timeline, &snapshot) } else { Vec::new() },
             snapshot,
             audit,

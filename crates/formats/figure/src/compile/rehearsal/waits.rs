@@ -1,6 +1,6 @@
 //! What an action without a time waits for: the groups at the start, and the clients after a topic has grown.
 
-use engine::inspection::{ConsumerInspection, ConsumerState, TimerKind};
+use engine::snapshot::{ConsumerSnapshot, ConsumerState, TimerKind};
 use engine::{Scenario, Simulation};
 use moves::actions::Verb;
 use units::SECOND;
@@ -44,10 +44,10 @@ fn is_established_group_forming(scenario: &Scenario, simulation: &Simulation) ->
     if groups.is_empty() {
         return false;
     }
-    let consumers = simulation.inspect().consumers;
+    let consumers = simulation.snapshot(0).consumers;
     let is_reading = |group: &str| {
-        let mut members = consumers.iter().filter(|it| it.group.as_deref() == Some(group));
-        members.any(|member| !member.positions.is_empty())
+        let mut members = consumers.iter().filter(|it| it.group().is_some_and(|own| **own == *group));
+        members.any(|member| member.has_position())
     };
     !groups.iter().all(|group| is_reading(group))
 }
@@ -98,26 +98,25 @@ impl Growth {
 
 /// Returns when the last client that lacks partitions refreshes its metadata, if a figure can last that long.
 pub fn last_refresh(story: &Story, cursor: &Cursor) -> Option<u64> {
-    let timers = cursor.simulation.inspect().timers;
+    let timers = cursor.simulation.snapshot(0).timers;
     let refreshes = timers.iter().filter(|timer| timer.kind == TimerKind::Metadata).map(|timer| timer.until.0);
     refreshes.filter(|time| check_time(story, time + SETTLING, story.place).is_ok()).max()
 }
 
 /// Whether a running consumer that starts at the end of a log still lacks a position in a partition that it reads.
 fn lacks_positions(simulation: &Simulation) -> bool {
-    let topics = simulation.snapshot(0).topics;
-    let consumers = simulation.inspect().consumers;
-    let is_running = |it: &ConsumerInspection| matches!(it.state, ConsumerState::Running | ConsumerState::Rebalancing);
-    let lacks_position = |consumer: &ConsumerInspection| {
-        let is_peer = |other: &&ConsumerInspection| {
-            other.name == consumer.name || (consumer.is_subscribed && other.group == consumer.group)
+    let engine::Snapshot { topics, consumers, .. } = simulation.snapshot(0);
+    let is_running = |it: &ConsumerSnapshot| matches!(it.state, ConsumerState::Running | ConsumerState::Rebalancing);
+    let lacks_position = |consumer: &ConsumerSnapshot| {
+        let is_peer = |other: &&ConsumerSnapshot| {
+            other.name == consumer.name || (consumer.is_subscribed && other.group() == consumer.group())
         };
         let reads = |topic| {
             let is_known = consumer.topics.iter().any(|(name, _)| name == topic);
             (consumer.is_subscribed && is_known) || consumer.whole_topics.contains(topic)
         };
         topics.iter().filter(|topic| reads(&topic.name)).any(|topic| {
-            let positions = consumers.iter().filter(is_peer).flat_map(|peer| &peer.positions);
+            let positions = consumers.iter().filter(is_peer).flat_map(|peer| peer.known_positions());
             positions.filter(|(partition, _)| partition.topic == topic.name).count() < topic.partitions.len()
         })
     };

@@ -243,6 +243,7 @@ impl Fetcher {
             let (partition, part) = &mut polled[order.as_ref().map_or(turn, |order| order[turn] as usize)];
             let part = std::mem::take(part);
             self.read_count += part.count - part.records.len() as u64;
+            self.first_reads.record(partition, part.first);
             self.remember_records(partition, &part.records, outbox);
             if !part.records.is_empty() {
                 outbox.emit(EventKind::RecordsRead {

@@ -167,6 +167,9 @@ impl Fetcher {
             // Another fetch would immediately return the same records.
             state.watched = Some(filtered.bound);
         }
+        if let Some(Piece::Record(first, _) | Piece::Filler { from: first, .. }) = filtered.pieces.iter().next() {
+            self.first_reads.record(&fetched.partition, *first);
+        }
         let mut records: Vec<(u64, Rc<Record>)> = Vec::new();
         for piece in filtered.pieces {
             match piece {

@@ -108,7 +108,7 @@ fn healthy(received: &Received, fetch: impl FnOnce(u64, u32) -> Option<FetchedPa
 }
 
 fn position(harness: &Harness<Consumer>) -> u64 {
-    harness.client.snapshot().positions[0].position
+    harness.client.snapshot(harness.moment.time).positions[0].position
 }
 
 #[test]
@@ -128,14 +128,14 @@ fn without_a_policy_a_consumer_fails_until_the_application_seeks() {
     let mut harness = consumer("configs = { \"auto.offset.reset\" = \"none\" }");
     harness.run(100, |received| healthy(&received, |_, _| None));
     let text = "NoOffsetForPartitionException: Undefined offset with no reset policy for partitions: [t-0]";
-    assert_eq!(harness.client.snapshot().error.unwrap().to_string(), text);
+    assert_eq!(harness.client.snapshot(harness.moment.time).error.unwrap().to_string(), text);
     harness.act(|consumer, outbox| consumer.seek(&partition(), 2, outbox));
-    assert_eq!(harness.client.snapshot().error, None);
+    assert_eq!(harness.client.snapshot(harness.moment.time).error, None);
     harness.run(200, |received| healthy(&received, |_, _| Some(failed("OFFSET_OUT_OF_RANGE"))));
     let text = "OffsetOutOfRangeException: Fetch position FetchPosition{offset=2, offsetEpoch=Optional.empty, \
                 currentLeader=LeaderAndEpoch{leader=Optional[broker1:9092 (id: 1 rack: null isFenced: false)], \
                 epoch=4}} is out of range for partition t-0";
-    assert_eq!(harness.client.snapshot().error.unwrap().to_string(), text);
+    assert_eq!(harness.client.snapshot(harness.moment.time).error.unwrap().to_string(), text);
 }
 
 #[test]
@@ -161,7 +161,7 @@ fn batches_without_content_move_the_position_and_count() {
     harness.run(100, |received| {
         healthy(&received, |offset, _| (offset == 5).then(|| fetched(8, vec![batch(4, 3), batch(7, 1)])))
     });
-    let snapshot = harness.client.snapshot();
+    let snapshot = harness.client.snapshot(harness.moment.time);
     assert_eq!((position(&harness), snapshot.read_count, snapshot.read_bytes), (8, 3, (0, 200)));
 }
 
@@ -208,7 +208,7 @@ fn a_preferred_replica_is_kept_until_it_fails_or_its_time_is_over() {
         std::mem::take(&mut brokers)
     };
     assert_eq!(fetch(None, 9_000, &mut harness), [1, 3]);
-    assert_eq!(harness.client.snapshot().positions[0].read_from, Some(3));
+    assert_eq!(harness.client.snapshot(harness.moment.time).positions[0].read_from, Some(3));
     assert_eq!(fetch(None, 12_000, &mut harness), [1, 3], "the leader is asked again");
     harness.act(|consumer, outbox| consumer.broker_disconnected(3, outbox));
     assert_eq!(fetch(None, 12_001, &mut harness), [1], "back to the leader");
@@ -244,7 +244,7 @@ fn a_consumer_that_does_not_poll_reads_nothing() {
     let request = harness.client.fetcher.fetching.get(&1).unwrap().request;
     let late = Payload::FetchResponse { request, partitions: vec![fetched(8, vec![batch(5, 3)])] };
     harness.act(|consumer, outbox| consumer.receive(&late, outbox));
-    assert_eq!((position(&harness), harness.client.snapshot().is_paused), (5, true));
+    assert_eq!((position(&harness), harness.client.snapshot(harness.moment.time).is_paused), (5, true));
     harness.act(Consumer::resume_poll);
     harness.run(20, |received| healthy(&received, |offset, _| (offset < 8).then(|| fetched(8, vec![batch(5, 3)]))));
     assert_eq!(position(&harness), 8);

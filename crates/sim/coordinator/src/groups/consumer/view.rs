@@ -51,5 +51,6 @@ fn snapshot(id: &Name, member: &Member) -> GroupMemberSnapshot {
         revoking: names(&current.revoking),
         is_joining: timers.join.is_some(),
         session_ends: timers.session,
+        ..GroupMemberSnapshot::default()
     }
 }

@@ -44,14 +44,14 @@ impl Target {
 impl<'a> Search<'a> {
     /// `None` if the local disk holds no such record.
     pub fn new(model: &'a Model<'_>, target: Target) -> Option<Search<'a>> {
-        let disks = model.run.disks;
+        let timeline = model.run.timeline();
         let log = &model.log;
         let (base, skipped, position, offset) = match target {
-            Target::Offset(offset) => {
-                disks.find_offset(log, offset).map(|way| (way.segment, way.batches_scanned, way.position, offset))?
-            }
-            Target::Timestamp(millis) => disks
-                .find_timestamp(log, millis)
+            Target::Offset(offset) => timeline
+                .lookup(log.broker, &log.topic, log.partition, offset)
+                .map(|way| (way.segment, way.batches_scanned, way.position, offset))?,
+            Target::Timestamp(millis) => timeline
+                .lookup_timestamp(log.broker, &log.topic, log.partition, millis)
                 .map(|way| (way.segment, way.batches_scanned, way.position, way.found.1))?,
         };
         let place = log.segments.iter().position(|segment| segment.base_offset == base)?;

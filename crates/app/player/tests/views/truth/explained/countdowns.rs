@@ -2,8 +2,8 @@
 
 use engine::event::{Api, WarningReason};
 use engine::group::{ClientMemberState, GroupEvent, GroupState, RemovalReason};
-use engine::inspection::{Timer, TimerKind};
 use engine::share::ShareEvent;
+use engine::snapshot::{Timer, TimerKind};
 use engine::transaction::TransactionEvent;
 use engine::{Duration, Event, EventKind, Time, Timeline};
 use run_stats::RunStats;
@@ -21,7 +21,7 @@ pub fn check(case: &Case) -> Vec<Breach> {
     let mut breaches = Vec::new();
     for time in &case.times {
         timeline.seek(*time);
-        for timer in timeline.simulation().inspect().timers {
+        for timer in timeline.snapshot(0).timers {
             if !checked.contains(&timer) && *time < timer.until && timer.until < *time + HORIZON {
                 let breach = follow(timeline.clone(), &timer);
                 breaches.extend(breach.map(|rule| (rule, format!("at {time}: {timer:?}"))));
@@ -35,7 +35,7 @@ pub fn check(case: &Case) -> Vec<Breach> {
 fn follow(mut timeline: Timeline<RunStats>, timer: &Timer) -> Option<&'static str> {
     let start = timeline.now();
     timeline.seek(Time(timer.until.0 - 1));
-    let timers = timeline.simulation().inspect().timers;
+    let timers = timeline.snapshot(0).timers;
     if !timers.iter().any(|own| own.kind == timer.kind && own.owner == timer.owner && own.until == timer.until) {
         // The wait has ended or has been extended, and something must have done that.
         let intervened = timeline.events(start, timer.until, 1, &intervenes);
@@ -44,7 +44,7 @@ fn follow(mut timeline: Timeline<RunStats>, timer: &Timer) -> Option<&'static st
     if timer.kind == TimerKind::PollInterval {
         // The client may notice later, which the next timer tells.
         timeline.seek(timer.until);
-        let timers = timeline.simulation().inspect().timers;
+        let timers = timeline.snapshot(0).timers;
         if let Some(check) = timers.iter().find(|own| own.kind == TimerKind::PollCheck && own.owner == timer.owner) {
             return follow(timeline, check);
         }
@@ -89,9 +89,9 @@ fn ends(timeline: &Timeline<RunStats>, timer: TimerKind, event: &Event) -> bool 
             matches!(state, ClientMemberState::Stale | ClientMemberState::Leaving)
         }
         (Kind::PollInterval | Kind::PollCheck, _) => {
-            let consumers = timeline.simulation().inspect().consumers;
+            let consumers = timeline.snapshot(0).with_share_members().consumers;
             matches!(event.kind, EventKind::Warned { reason: WarningReason::PollTimeout, .. })
-                || consumers.iter().any(|consumer| consumer.state == engine::inspection::ConsumerState::TimedOut)
+                || consumers.iter().any(|consumer| consumer.state == engine::snapshot::ConsumerState::TimedOut)
         }
         (Kind::Session | Kind::OldSession, EventKind::Group(GroupEvent::MemberRemoved { reason, .. })) => {
             *reason == RemovalReason::SessionExpired

@@ -2,55 +2,17 @@
 
 use std::rc::Rc;
 
-use config::reset::Reset;
 use protocol::group::ClientMemberState;
 use protocol::ids::{Name, TopicPartition};
-use protocol::snapshot::ClientProcess;
+use protocol::snapshot::{ClientProcess, CommitTiming, ConsumerState, PollDeadline};
 use protocol::time::{Duration, Time};
 
 use super::Consumer;
 use super::membership::Membership;
 use super::plan::CommitOrder;
 use super::thread::Frame;
-use crate::inspection::{CommitTiming, ConsumerInspection, ConsumerState, Cursor, PollDeadline};
 
 impl Consumer {
-    pub fn inspect(&self, now: Time) -> ConsumerInspection {
-        let state = self.state(now);
-        let partitions = self.subscriptions.partitions.iter();
-        let positions = partitions.filter_map(|(partition, own)| Some((partition.clone(), own.position?)));
-        let resets_to_end = self.plan.settings.reset == Reset::Latest && self.plan.behind == 0;
-        ConsumerInspection {
-            name: Rc::clone(&self.plan.name),
-            state,
-            group: self.plan.settings.member.group.clone(),
-            is_subscribed: self.subscriptions.is_auto_assigned(),
-            is_share: false,
-            is_librdkafka: self.plan.is_librdkafka(),
-            starts_at_end: resets_to_end && !self.subscriptions.starts_at_beginning,
-            whole_topics: self.subscriptions.whole_topics(),
-            topics: self.known_topics(),
-            metadata_due: self.client.metadata.due_by_age,
-            metadata_age_max: self.plan.settings.metadata_age_max,
-            positions: positions.collect(),
-            unprocessed: if state.is_alive() { self.unprocessed(now) } else { Vec::new() },
-            processing: self.thread.processing,
-            commits: self.commit_timing(),
-            poll_deadline: if state.sends_heartbeats() { self.missed_poll_deadline(now) } else { None },
-        }
-    }
-
-    /// Where it is in one partition. Unlike an inspection, this allocates nothing.
-    pub fn cursor(&self, partition: &TopicPartition) -> Cursor<'_> {
-        Cursor {
-            consumer: &self.plan.name,
-            group: self.plan.settings.member.group.as_ref(),
-            position: self.subscriptions.partitions.get(partition).and_then(|state| state.position),
-            read_count: self.fetcher.read_count,
-            is_read_committed: self.plan.settings.is_committed_only,
-        }
-    }
-
     /// The id under which its coordinator knows it. It is empty before a join and after a reset.
     pub fn member_id(&self) -> Name {
         match &self.membership {
@@ -69,7 +31,7 @@ impl Consumer {
         self.plan.settings.member.instance.as_ref()
     }
 
-    fn state(&self, now: Time) -> ConsumerState {
+    pub(super) fn state(&self, now: Time) -> ConsumerState {
         let thread = &self.thread;
         let member = self.membership.state(&self.subscriptions);
         let starts_later = !thread.has_started && now < Time::ZERO + self.plan.start;
@@ -88,7 +50,7 @@ impl Consumer {
         }
     }
 
-    fn known_topics(&self) -> Vec<(Name, Option<u32>)> {
+    pub(super) fn known_topics(&self) -> Vec<(Name, Option<u32>)> {
         let mut names: Vec<&Name> = self.subscriptions.topics.iter().collect();
         for (partition, _) in self.subscriptions.partitions.iter() {
             if !names.contains(&&partition.topic) {
@@ -110,7 +72,7 @@ impl Consumer {
         }
     }
 
-    fn unprocessed(&self, now: Time) -> Vec<(TopicPartition, u64)> {
+    pub(super) fn unprocessed(&self, now: Time) -> Vec<(TopicPartition, u64)> {
         // Records whose offsets are committed first have not been started.
         let waiting = self.thread.uncommitted.iter().flatten();
         let mut left: Vec<_> = waiting.map(|(partition, .., count)| (partition.clone(), *count)).collect();
@@ -130,7 +92,7 @@ impl Consumer {
     }
 
     /// Returns the poll deadline if the application will not be back in `poll` before it.
-    fn missed_poll_deadline(&self, now: Time) -> Option<PollDeadline> {
+    pub(super) fn missed_poll_deadline(&self, now: Time) -> Option<PollDeadline> {
         let thread = &self.thread;
         let until = thread.poll_deadline(now)?;
         let noticed = match &self.membership {
