@@ -97,6 +97,12 @@ fn only_a_late_reader_skips_the_records_that_a_topic_starts_with() {
 }
 
 #[test]
+fn a_late_reader_also_skips_the_records_of_a_partition_that_it_has_not_read() {
+    let [picture, _] = pictures("topic\ntopic t partitions=2 records=5\ngroup A reset=latest\n5s p send t-0 x");
+    assert_eq!(said(&picture, "span:"), "5 skipped5 skipped");
+}
+
+#[test]
 fn the_backlog_of_a_share_group_belongs_to_no_member() {
     let [picture, _] =
         pictures("topic at=9500ms\ntopic t partitions=1\nshare-group A,B processing=1s\n8s p send t a..f");
