@@ -43,7 +43,6 @@ class LogariumWidget extends Base {
   #waiting = [];
   #problems = [];
   #link = null;
-  #untouched = null;
   #file = {};
   #changed = false;
   #stopWatching = [];
@@ -256,9 +255,8 @@ class LogariumWidget extends Base {
       const host = {
         emit: (kind, detail) => this.#heard(mounting, kind, detail),
         catalog: loadCatalog,
-        saved: (text, untouched) => {
+        saved: (text) => {
           this.#link = text;
-          this.#untouched = untouched;
         },
       };
       root.replaceChildren();
@@ -395,7 +393,6 @@ class LogariumWidget extends Base {
     for (const name of ATTRIBUTES) if (this.hasAttribute(name)) values[name] = this.getAttribute(name);
     // Going on after a crash, or after having been out of the document.
     if (link) values.resume = link;
-    if (link && this.#untouched) values.untouched = this.#untouched;
     return values;
   }
 

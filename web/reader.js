@@ -1,6 +1,6 @@
 // Opens a link for readers: a page with one widget and nothing else. `embedding::reader_link` writes the link.
 // @ts-check
-import { BrokenLink, unpackWidget } from "./reader_link.js";
+import { BrokenLink, unpackWidget, withRemovedAct } from "./reader_link.js";
 import { adoptRules } from "./sheets.js";
 
 /** The title of a figure that has none. */
@@ -33,10 +33,17 @@ export async function showFigure(root) {
 }
 
 /**
- * Writes the former defaults of figures into the figure's text, so that it keeps its result.
+ * Migrates a link of version 1, whose act may have been removed. A figure's text gets the former defaults of figures,
+ * so that it keeps its result.
  * @param {string[][]} attributes
  */
 async function upgraded(attributes) {
+  if (attributes.some(([name]) => name === "lesson-act")) {
+    const { loadText } = await import("./instance.js");
+    // Without the table, the widget says what it cannot open.
+    const table = await loadText("lessons/removed-acts.json").catch(() => "{}");
+    return withRemovedAct(attributes, JSON.parse(table));
+  }
   if (!attributes.some(([name]) => name === "figure")) return attributes;
   const { instanceWith } = await import("./instance.js");
   const exports = await instanceWith(["upgrade"]);

@@ -9,6 +9,7 @@ const FORMER_VERSION = "1";
 const CONTENT_BYTES_MAX = 2_000_000;
 /** A link must not make this site show a file that it names. */
 const FILE_ATTRIBUTES = ["src", "messages"];
+const PLACE_ATTRIBUTES = ["lesson", "lesson-act", "step"];
 
 /** Its message is for the reader. */
 export class BrokenLink extends Error {}
@@ -29,6 +30,20 @@ export async function unpackWidget(payload) {
   } catch (error) {
     throw error instanceof BrokenLink ? error : new BrokenLink("The link is incomplete. Check that all of it was copied.");
   }
+}
+
+/**
+ * Replaces the name of a removed act, or of one of its steps, by a share link to its run.
+ * @param {string[][]} attributes
+ * @param {Record<string, string>} links By `LESSON/ACT` and `LESSON/ACT/STEP`.
+ */
+export function withRemovedAct(attributes, links) {
+  const values = Object.fromEntries(attributes);
+  const place = PLACE_ATTRIBUTES.map((name) => values[name]).filter(Boolean).join("/");
+  if (!Object.hasOwn(links, place)) return attributes;
+  // The topic of a share link cannot be renamed.
+  const kept = attributes.filter(([name]) => !PLACE_ATTRIBUTES.includes(name) && name !== "topic");
+  return [["link", links[place]], ...kept];
 }
 
 /** @param {string} packed Base64 for URLs. */

@@ -95,7 +95,7 @@ try {
 
   await smoke("the home page's key map reacts to a click", site.base, switchLibrary);
 
-  await smoke("a lesson plays a step", `${site.base}#/learn/zombie-fencing?step=a`, (page) => playStep(page, ".lesson"));
+  await smoke("a lesson plays a step", `${site.base}#/learn/share-the-work?step=behind`, (page) => playStep(page, ".lesson"));
 
   await smoke("the playground plays and pauses", `${site.base}#/play`, async (page) => {
     const slider = ".play [role=slider]";
@@ -107,7 +107,7 @@ try {
   });
 
   const course = hosts.show(`<!doctype html><title>Course</title><script type="module" src="${site.base}logarium.js"></script>
-    <logarium-widget lesson="zombie-fencing" step="a" height="600"><p>Fallback</p></logarium-widget>`);
+    <logarium-widget lesson="share-the-work" step="behind" height="600"><p>Fallback</p></logarium-widget>`);
   await smoke("a widget on another origin plays a step", course, async (page) => {
     await shown(page, "logarium-widget", (widget) => widget.ready?.then(() => true));
     await playStep(page, "logarium-widget >>>");

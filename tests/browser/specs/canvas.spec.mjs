@@ -67,7 +67,7 @@ const difference = (page, shots) =>
     return one.filter((value, index) => Math.abs(value - other[index]) > 64).length / one.length;
   }, shots.map((shot) => shot.toString("base64")));
 
-for (const [lesson, colorScheme] of [["crash-anywhere?act=no-crash", "light"], ["commit-in-two-phases?act=markers", "dark"]]) {
+for (const [lesson, colorScheme] of [["crash-anywhere?act=coordinator", "light"], ["commit-in-two-phases?act=commit", "dark"]]) {
   test(`the canvas and the SVG show the same picture in ${lesson}`, { tag: "@picture" }, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await page.goto(`#/learn/${lesson}`);

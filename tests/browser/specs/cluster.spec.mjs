@@ -1,6 +1,4 @@
 // The cluster view on the page: it fits, compares runs and takes the colors of its host.
-import { readFile } from "node:fs/promises";
-
 import { expect, test } from "../fixtures.mjs";
 
 for (const [width, height] of [[1366, 680], [375, 700]]) {
@@ -14,9 +12,9 @@ for (const [width, height] of [[1366, 680], [375, 700]]) {
   });
 }
 
-async function widget(page, host, baseURL, attributes, content = "") {
+async function widget(page, host, baseURL, attributes) {
   await page.goto(host(`<!doctype html><html lang="en"><title>Course</title>
-    <script type="module" src="${baseURL}logarium.js"></script><logarium-widget view="cluster" ${attributes}>${content}</logarium-widget>`));
+    <script type="module" src="${baseURL}logarium.js"></script><logarium-widget view="cluster" ${attributes}></logarium-widget>`));
   return page.locator("logarium-widget");
 }
 
@@ -25,10 +23,6 @@ test("compared runs are drawn side by side, under a line that says how they diff
   await expect(figure.locator('[data-id="broker:0"]')).toBeVisible();
   await expect(figure.locator('[data-id="run-1/broker:0"]')).toBeVisible();
   await expect(figure.locator(".difference")).toContainText("elsewhere");
-  await expect(figure.locator("[part=strip]")).toContainText(/murmur2.*crc32/);
-
-  await figure.evaluate((element) => void (element.style.width = "640px"));
-  await expect.poll(() => figure.locator(".strip-rows").evaluate((rows) => rows.scrollHeight - rows.clientHeight)).toBe(0);
 });
 
 test("a host's member colors reach the consumers of a group", { tag: "@theme" }, async ({ page, host, baseURL }) => {
@@ -36,15 +30,4 @@ test("a host's member colors reach the consumers of a group", { tag: "@theme" },
   const figure = await widget(page, host, baseURL, `scenario="cooperative-rebalance" t="8" style="${style}"`);
   const fills = () => figure.locator('[data-id^="consumer:"] *').evaluateAll((parts) => parts.map((part) => getComputedStyle(part).fill));
   await expect.poll(fills).toEqual(expect.arrayContaining(["rgb(1, 2, 3)", "rgb(250, 251, 252)"]));
-});
-
-test("a lesson file of the first release shows its picture, its panel and what it points at", async ({ page, host, baseURL }) => {
-  await page.setViewportSize({ width: 656, height: 720 });
-  const lesson = await readFile(new URL("../../released/2b72a79/lessons/key-to-partition.toml", import.meta.url), "utf8");
-  const figure = await widget(page, host, baseURL, "", `<script type="application/toml">${lesson}</script>`);
-  await figure.locator(".step-next").click();
-  for (const shown of ['[data-id="broker:3"]', '[data-id="pointed:producer:orders-service"]', ".strip.pointed", ".drawer-panel"]) {
-    await expect(figure.locator(shown)).toBeInViewport();
-  }
-  expect((await figure.boundingBox()).height).toBeLessThanOrEqual(680);
 });

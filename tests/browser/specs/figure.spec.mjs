@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test, timeOf } from "../course_page.mjs";
 
 const KEYS = '<logarium-widget view="keys" keys="user-1..4"></logarium-widget>';
-const FENCING = '<logarium-widget lesson="zombie-fencing" step="fence"></logarium-widget>';
+const FENCING = '<logarium-widget lesson="zombie-fencing" step="charged-twice"></logarium-widget>';
 
 // Clicks a button, and returns where an item's node was in each frame until it had come to rest somewhere else.
 function trace(widget, id, label) {
@@ -116,7 +116,7 @@ test.describe("figure", () => {
 
   test("words of the caption highlight what they name in zombie-fencing", { tag: "@player" }, async ({ course }) => {
     const widget = await course(FENCING);
-    await widget.locator(".show", { hasText: "coordinator" }).hover();
+    await widget.locator(".show", { hasText: "consumer" }).hover();
     await expect(widget.locator('[data-id^="ring:"]').first()).toBeVisible();
     await widget.locator(".readout").hover();
     await expect(widget.locator('[data-id^="ring:"]')).toHaveCount(0);

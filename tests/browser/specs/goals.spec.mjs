@@ -139,7 +139,7 @@ test("the tour leads through four lessons and back home", async ({ page }) => {
 });
 
 test("a lesson that was finished in the last release is still done", async ({ page }) => {
-  const steps = JSON.parse(read("static/lessons/released-paths.json"))["share-the-work"].at(-1);
+  const steps = JSON.parse(read("static/lessons/former.json"))["share-the-work"].paths.at(-1);
   const progress = JSON.stringify({ lessons: { "share-the-work": { steps, answers: {} } } });
   await page.addInitScript((progress) => localStorage.setItem("logarium.progress", progress), progress);
   await page.goto("#/");

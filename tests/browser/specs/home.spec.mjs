@@ -165,6 +165,6 @@ test("search opens by keyboard and leads from a pasted exception to its step", {
   await expect(dialog.getByRole("link").first()).toBeFocused();
   await page.keyboard.press("ArrowUp");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("region", { name: "Lesson step" })).toHaveAttribute("data-step", "commit-abort");
+  await expect(page.getByRole("region", { name: "Lesson step" })).toHaveAttribute("data-step", "only-close");
   await expect(dialog).toBeHidden();
 });

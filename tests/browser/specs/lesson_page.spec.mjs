@@ -119,7 +119,7 @@ test.describe("text and picture", () => {
   });
 
   test("two settings are visible, and a refused value stays in its field", async ({ page }) => {
-    await openLesson(page, "order-per-key?act=numbered");
+    await openLesson(page, "order-per-key?act=customer");
     expect(await page.locator(".setting:visible").count()).toBeLessThanOrEqual(2);
     await button(page, "More settings").click();
     const field = settings(page).getByRole("textbox").first();
@@ -233,20 +233,20 @@ test.describe("addresses and links", () => {
 
   test("a copied link and the crash card's link restore the step, the view and the time", { tag: "@engine" }, async ({ page, context }) => {
     await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-    await openLesson(page, "commit-in-two-phases?step=prepare");
+    await openLesson(page, "commit-in-two-phases?step=epoch-bump");
     const shown = async () => [await caption(page).innerText(), await page.locator(".readout").innerText()];
     await page.getByRole("combobox", { name: "More views" }).selectOption("topic");
     const [link, before] = [await copyLink(page), await shown()];
     await expect(page.locator("#app")).toHaveAttribute("data-link", new URL(link).hash);
     await page.goto("#/glossary");
     await page.goto(link);
-    await expect(step(page)).toHaveAttribute("data-step", "prepare");
+    await expect(step(page)).toHaveAttribute("data-step", "epoch-bump");
     await expect(button(page, "Topic")).toHaveAttribute("aria-pressed", "true");
     await expect.poll(shown).toEqual(before);
   });
 
   test("the picture is saved as a file that stands alone", async ({ page }) => {
-    await openLesson(page, "commit-in-two-phases?step=prepare");
+    await openLesson(page, "commit-in-two-phases?step=epoch-bump");
     const text = (await saveFrom(page, "slides", "Save as SVG")).toString();
     expect(text).toMatch(/^<svg[^]*PrepareCommit/);
     expect(text).not.toContain("var(--");

@@ -1,21 +1,19 @@
 // Every lesson in the browser. The native tests check each step's display list; these check what is rendered.
 import { readFileSync } from "node:fs";
 
-import { parse } from "smol-toml";
 
 import { LESSONS } from "../../bench/frames.mjs";
 import { expect, test } from "../course_page.mjs";
 import { firstStepOf } from "../downloads.mjs";
 import { IS_PUBLISHED } from "../fixtures.mjs";
 import { LAPTOP, PHONE, expectNoFlaws, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
-import { openThroughPoster, poster } from "../posters.mjs";
+import { openThroughPoster } from "../posters.mjs";
 
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
 const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => lesson.scenarios) }));
 // These are played to their end. The others skip the playback of their steps, to keep the suite short.
 const isPlayed = ({ slug }) => process.env.LOGARIUM_LESSONS === "all" || LESSONS.includes(slug);
 const PLAYED = GROUPS.flatMap((group) => group.lessons).filter(isPlayed);
-const unlistedActsOf = (slug) => parse(read(`${slug}.toml`)).act.filter(({ listed }) => listed === false);
 const PRESSES_MAX = 60;
 const TAGS = {
   "key-to-partition laptop": "@smoke",
@@ -48,13 +46,6 @@ async function withoutPixels(page, work) {
   }
 }
 
-/** Opens an act by its address, which is the only way to an unlisted one. */
-async function openAct(page, slug, id) {
-  await page.goto(`#/learn/${slug}?act=${id}`);
-  await page.locator(`.lesson .step[data-act="${id}"]:not([data-state="end"])`).waitFor();
-  await expect(poster(page)).toHaveCount(0);
-}
-
 const fastTest = test.extend({ frames: "fast" });
 
 for (const { slug, title } of PLAYED) {
@@ -66,7 +57,7 @@ for (const { slug, title } of PLAYED) {
       await openLesson(page, firstStepOf(slug));
       await expect(page.getByRole("heading", { level: 1 })).toHaveText(title);
       await speedUp(page);
-      let button = await nextButton(page).elementHandle();
+      const button = await nextButton(page).elementHandle();
       const hasFocus = () => button.evaluate((element) => element === document.activeElement && !element.disabled);
       for (let press = 0; press < PRESSES_MAX && !(await hasFocus()); press += 1) await page.keyboard.press("Tab");
 
@@ -88,13 +79,6 @@ for (const { slug, title } of PLAYED) {
       for (const deeper of await step(page).getByRole("list").getByRole("button").all()) {
         await deeper.press("Enter");
         await expect(step(page)).not.toHaveAttribute("data-state", "end");
-        await withoutPixels(page, walkToTheEnd);
-      }
-      for (const { id } of unlistedActsOf(slug)) {
-        await openAct(page, slug, id);
-        await speedUp(page);
-        await nextButton(page).focus();
-        button = await nextButton(page).elementHandle();
         await withoutPixels(page, walkToTheEnd);
       }
     });
@@ -187,10 +171,6 @@ for (const lessons of WALKS) {
         await skipWith(page, `.acts li:nth-child(${act}) button`);
         ids.push(...(await expectPathToFit(page, slug, resize)));
       }
-      for (const { id } of unlistedActsOf(slug)) {
-        await openAct(page, slug, id);
-        ids.push(...(await expectPathToFit(page, slug, resize)));
-      }
       expect(new Set(ids).size, `steps of ${slug}`).toBe(read(`${slug}.toml`).match(/^\[\[act\.step\]\]/gm).length);
       await showPicture();
     }
@@ -199,11 +179,11 @@ for (const lessons of WALKS) {
 
 test.describe("a step shows its command and the output", () => {
   const CASES = [
-    ["create-and-describe", "create", "--create --topic page-views", "Created topic page-views."],
-    ["create-and-describe", "isr", "--describe", "Leader: 2"],
-    ["create-and-describe", "four", "--replication-factor 4", "cannot be reached"],
+    ["create-and-describe", "dot", "--create --topic web.clicks", "Created topic web.clicks."],
+    ["create-and-describe", "described", "--describe", "Leader:"],
+    ["create-and-describe", "alone", "--replication-factor 2", "cannot be reached"],
     ["move-replicas", "generate", "--topics-to-move-json-file topics.json", "Current partition replica assignment"],
-    ["change-the-count-safely", "grow", "--alter", "(no output)"],
+    ["change-the-count-safely", "keyless-grow", "--alter", "(no output)"],
   ];
 
   async function expectCommand(root, command, output) {
@@ -230,11 +210,11 @@ test.describe("a step shows its command and the output", () => {
   });
 
   test("even if another panel was open, and until the run changes", async ({ page }) => {
-    await openLesson(page, "create-and-describe?step=four");
+    await openLesson(page, "create-and-describe?step=dot");
     await page.getByRole("button", { name: "Events" }).click();
     await nextButton(page).click();
-    await expectCommand(page, "--alter", "would not be an increase");
-    await openLesson(page, "create-and-describe?step=stopped");
+    await expectCommand(page, "web_clicks", "collides with");
+    await openLesson(page, "change-the-count-safely?step=break");
     await expect(page.locator(".step-command")).toHaveCount(0);
   });
 

@@ -87,11 +87,11 @@ test("leaving a tab takes its poster away", async ({ page }) => {
 
 test("an address with another step shows the lesson's title, but not its first step", async ({ page }) => {
   const release = await hold(page, SIMULATOR);
-  await page.goto("#/learn/zombie-fencing?step=commit-abort");
+  await page.goto("#/learn/zombie-fencing?step=only-close");
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Fencing a zombie producer");
   await expect(poster(page).locator(".poster-figure svg, .step-meter, h2, button")).toHaveCount(0);
   release();
-  await expect(step(page)).toHaveAttribute("data-step", "commit-abort");
+  await expect(step(page)).toHaveAttribute("data-step", "only-close");
   await expect(poster(page)).toHaveCount(0);
 });
 

@@ -19,7 +19,7 @@ const clickInSlices = (page, ...selectors) => page.evaluate(async (selectors) =>
 }, selectors);
 
 test("further presses skip to the result of the step that is being prepared, and take the next", async ({ page }) => {
-  await openLesson(page, "fill-the-buffer?act=overflow");
+  await openLesson(page, "commit-in-two-phases?act=commit");
   await speedUp(page);
   await clickInSlices(page, ".step-next", ".step-next", ".step-next");
   await expect(step(page)).toContainText("Step 3 of");
@@ -31,7 +31,7 @@ test("further presses skip to the result of the step that is being prepared, and
 });
 
 test("a change of view and the play button wait for the step", async ({ page }) => {
-  await openLesson(page, "fill-the-buffer?act=overflow");
+  await openLesson(page, "commit-in-two-phases?act=commit");
   await clickInSlices(page, ".step-next", ".view-tabs button", ".time-play");
   await expect(step(page)).toContainText("Step 2 of");
   await expect(page.locator(".time-play")).toHaveAccessibleName("Play");
@@ -39,7 +39,7 @@ test("a change of view and the play button wait for the step", async ({ page }) 
 });
 
 test("a widget's methods see the step that is being prepared", async ({ page }) => {
-  await page.goto("frame.html?lesson=fill-the-buffer&lesson-act=overflow");
+  await page.goto("frame.html?lesson=commit-in-two-phases&lesson-act=commit");
   const widget = page.locator("logarium-widget");
   await widget.evaluate((widget) => widget.ready.then(() => null));
   await page.locator(".step[data-step]").waitFor();

@@ -93,15 +93,15 @@ test.describe("widget", () => {
   });
 
   test("step opens zombie-fencing at the end of that step", { tag: "@attributes" }, async ({ course }) => {
-    const widget = await course(tag('lesson="zombie-fencing" step="fence"'));
-    await expect(widget.locator("[part=steps]")).toHaveAttribute("data-step", "fence");
-    expect(await timeOf(widget)).toBe(31_500);
+    const widget = await course(tag('lesson="zombie-fencing" step="charged-twice"'));
+    await expect(widget.locator("[part=steps]")).toHaveAttribute("data-step", "charged-twice");
+    expect(await timeOf(widget)).toBe(7_000);
   });
 
   test("without its text, the play button leads through zombie-fencing", async ({ page, course }) => {
-    const widget = await course(tag('lesson="zombie-fencing" lesson-act="wakes" steps="none" speed="100"'));
+    const widget = await course(tag('lesson="zombie-fencing" lesson-act="first-call" steps="none" speed="100"'));
     await widget.getByRole("button", { name: "Play", exact: true }).click();
-    await expect.poll(() => heard(page)).toContainEqual({ kind: "step", step: "fence", done: true });
+    await expect.poll(() => heard(page)).toContainEqual({ kind: "step", step: "commit-first", done: true });
   });
 
   test("t is the same as seek(t)", { tag: "@engine" }, async ({ page, course }) => {
@@ -182,11 +182,13 @@ test.describe("widget", () => {
       ['lesson="key-bytes" controls="plya"', /"plya" is not a valid name in the controls attribute.*"play"/],
       ['link="abc"', /link/i],
       ["", /has nothing to show/],
-      ['scenario="key-bytes" view="kyes"', /no view "kyes".*"keys"/],
+      ['scenario="key-to-partition" view="kyes"', /no view "kyes".*"keys"/],
       ['scenario="grow-the-topic" focus="evnets"', /no topic, partition, group or producer "evnets".*"events"/],
-      ['lesson="zombie-fencing" step="fense"', /no step "fense".*"fence"/],
-      ['scenario="key-bytes" step="one"', /shows no lesson/],
-      ['scenario="key-bytes" t="5" until="2"', /until .* must be later than t/],
+      ['lesson="zombie-fencing" step="bounse"', /no step "bounse".*"bounce"/],
+      ['lesson="zombie-fencing" lesson-act="wakes"', /has no act "wakes"/],
+      ['scenario="key-bytes"', /no scenario "key-bytes"/],
+      ['scenario="key-to-partition" step="one"', /shows no lesson/],
+      ['scenario="key-to-partition" t="5" until="2"', /until .* must be later than t/],
       ['view="keys" height="tall"', /height="tall"/],
       ['view="keys" topic="my topic"', /"my topic" is not a topic name/],
     ];

@@ -64,7 +64,7 @@ test("a method sees the changes that were made before it in the same turn", asyn
     element.speed = 1000;
     element.snapshot();
     const errorsDuringCall = globalThis.heard.length;
-    element.scenario = "key-bytes";
+    element.scenario = "key-to-partition";
     return { count, isNewLink: link !== before && element.link() === null, time, errorsDuringCall, whileLoading: element.snapshot() };
   });
   expect(seen).toEqual({ count: 9, isNewLink: true, time: 2000, errorsDuringCall: 0, whileLoading: null });

@@ -12,7 +12,7 @@ test.describe("widget in a page", () => {
       const nextTask = () => new Promise((done) => setTimeout(done));
       const seen = { failed: await outcome(widget.ready) };
 
-      widget.scenario = "key-bytes";
+      widget.scenario = "key-to-partition";
       const early = widget.ready;
       widget.seek(2);
       await null;

@@ -154,7 +154,6 @@ test.describe("stage", () => {
 
   test("on a screen with more pixels what moves is where what stands is", async () => {
     const opened = await t.open("#/learn/key-to-partition?view=cluster", { viewport: { width: 375, height: 800 }, deviceScaleFactor: 2 });
-    await opened.page.locator("[part=strip]").waitFor();
     await opened.page.locator('[data-id="broker:1"]').click({ position: { x: 20, y: 12 } });
     await t.eventually(async () => {
       const [still, moving] = await opened.page.evaluate(() =>

@@ -218,18 +218,15 @@ test.describe("widget", () => {
     await opened.page.evaluate(() => document.querySelectorAll("logarium-widget")[1].ready.then(() => null));
   });
 
-  test("panels adds a terminal, and shows the views that other names stand for", async () => {
-    const opened = await open(page(t, '<logarium-widget scenario="grow-the-topic" panels="terminal shelf groups"></logarium-widget>'));
+  test("panels adds a terminal", async () => {
+    const opened = await open(page(t, '<logarium-widget scenario="grow-the-topic" panels="terminal"></logarium-widget>'));
     const widget = opened.page.locator("logarium-widget");
     await opened.page.evaluate(() => document.querySelector("logarium-widget").seek(2));
-    await widget.locator(".figure[data-view=storage] .picture-svg", { hasText: "on broker" }).waitFor();
-    await widget.getByRole("button", { name: "Group", exact: true }).click();
-    await widget.locator(".figure[data-view=group]").waitFor();
     await widget.locator(".terminal").getByRole("textbox").fill("kafka-topics.sh --bootstrap-server broker1:9092 --list");
     await widget.locator(".terminal").getByRole("textbox").press("Enter");
     await widget.locator(".terminal pre", { hasText: /^events/ }).waitFor();
     await t.assertNoSidewaysScroll(opened);
-    await t.screenshot(opened, "terminal-and-views");
+    await t.screenshot(opened, "terminal");
     await t.assertAccessible(opened);
   });
 });

@@ -119,7 +119,7 @@ async function inBrowser({ browser, lesson, project, test }, copyFor) {
     for (const text of [lesson, named]) await visit(widget('src="own.toml"'), playLesson, { "week/own.toml": text });
   });
 
-  for (const attributes of ['view="group"', 'view="overview"', 'scenario="grow-the-topic"', 'scenario="grow-the-topic" panels="log shelf"', 'lesson="keys-incident"', 'practice="c1"']) {
+  for (const attributes of ['view="group"', 'view="overview"', 'scenario="grow-the-topic"', 'scenario="grow-the-topic" panels="log"', 'lesson="keys-incident"', 'practice="c1"']) {
     await test(`${attributes} opens, and opens again after it has left the page`, () => visit(widget(attributes), removeAndRestore));
   }
 

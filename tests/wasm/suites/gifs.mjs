@@ -47,7 +47,7 @@ export async function run(t) {
   });
 
   await t.test("a lesson plays up to a step, without controls", () => {
-    const { frames } = film(readFileSync(`${t.dist}/lessons/crash-anywhere.toml`), { step: "requests" });
+    const { frames } = film(readFileSync(`${t.dist}/lessons/crash-anywhere.toml`), { step: "too-early" });
     assert.doesNotMatch(frames.join(), /data-id="(bolt|grip):|>Crash here</);
   });
 

@@ -59,7 +59,7 @@ impl State {
 }
 
 /// Mounts a widget in `root`, a `div` inside the element's shadow root. `attributes` is a plain object of strings, and
-/// `host` an object with the methods `emit(kind, detail)`, `saved(link, untouched)` and `catalog(address)`.
+/// `host` an object with the methods `emit(kind, detail)`, `saved(link)` and `catalog(address)`.
 /// [`Part::Widget`] must be loaded. `answers` are those of [`WidgetHandle::answers`] from before a reload.
 #[wasm_bindgen]
 pub fn mount_widget(root: Element, attributes: JsValue, host: JsValue, answers: Option<String>) -> WidgetHandle {

@@ -4,7 +4,6 @@
 
 use std::rc::Rc;
 
-use embedding::options::Untouched;
 use engine::InputError;
 use js_sys::{Function, Promise, Reflect};
 use serde::Serialize;
@@ -66,11 +65,6 @@ impl Host {
     /// Saves the current share link for crash recovery.
     pub fn saved(&self, link: &str) {
         self.call("saved", &link.into(), &JsValue::UNDEFINED);
-    }
-
-    /// The same for a lesson that may still change its act when it is resumed.
-    pub fn saved_untouched(&self, link: &str, untouched: Untouched) {
-        self.call("saved", &link.into(), &untouched.name().into());
     }
 
     /// Downloads the text of a teacher's catalog.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use course::own::MISSPELLED_TOPIC;
 use course::{Lesson, LinkScenario, Settings};
 use embedding::options::{Options, Source, Steps};
-use embedding::{fallback, topic};
+use embedding::topic;
 use engine::{InputError, Moment, Scenario};
 use player::Opening;
 use ui::loading::opening::{self, Opened};
@@ -14,8 +14,6 @@ use ui::loading::parsers::{load_parsers, parsers};
 use ui::loading::shipped;
 use ui::warnings::warn;
 use views::View;
-
-use super::candidates::Candidates;
 
 /// All that a widget needs to start, and to start again.
 #[derive(Clone, Debug)]
@@ -26,39 +24,23 @@ pub struct Loaded {
     scenarios: BTreeMap<String, Scenario>,
     /// The text of a teacher's file.
     text: Option<Rc<str>>,
-    /// The act to show in place of the main path, if the attributes name none.
-    former_act: Option<String>,
     is_link: bool,
     is_renamed: bool,
 }
 
 /// Fetches the lesson with all its scenarios, the scenario, or what the link or the file names.
-pub async fn load(source: &Source, options: &Options) -> Result<Candidates, InputError> {
-    let loaded = match source {
+pub async fn load(source: &Source, options: &Options) -> Result<Loaded, InputError> {
+    let mut loaded = match source {
         Source::Lesson(slug) => Loaded::shipped(opening::lesson(slug).await?).await?,
         Source::Scenario(name) => Loaded::shipped(opening::scenario(name).await?).await?,
         Source::Link(link) => Loaded { is_link: true, ..Loaded::shipped(opening::shared(link).await?).await? },
         Source::File { name, bytes, resume } => Loaded::own(name, bytes, resume.as_deref(), options).await?,
     };
     loaded.check_place(options)?;
-    let former_acts = fallback::former_acts(&loaded.lesson, options).iter().cloned().map(Some);
-    let mut all = Vec::new();
-    for former_act in std::iter::once(None).chain(former_acts) {
-        // The link of a resumed widget describes only the act that it was showing.
-        let is_link = loaded.is_link && former_act.is_none();
-        let mut candidate = Loaded { former_act, is_link, ..loaded.clone() };
-        let renamed = match &options.topic {
-            Some(name) if !loaded.is_link => candidate.rename_topic(name, options).await,
-            _ => Ok(()),
-        };
-        match renamed {
-            Ok(()) => all.push(candidate),
-            Err(error) if all.is_empty() => return Err(error),
-            // The attribute does not fit this former act.
-            Err(_) => {}
-        }
+    if let Some(name) = options.topic.as_ref().filter(|_| !loaded.is_link) {
+        loaded.rename_topic(name, options).await?;
     }
-    Ok(Candidates::new(all, options))
+    Ok(loaded)
 }
 
 /// The page's author wrote both the lesson and the attributes, so the text holds under their settings.
@@ -79,7 +61,7 @@ impl Loaded {
                 if opened.lesson.is_some() { opening::scenario(name).await?.scenario } else { opened.scenario.clone() };
             scenarios.insert(name.to_owned(), scenario);
         }
-        Ok(Loaded { opened, lesson, scenarios, text: None, former_act: None, is_link: false, is_renamed: false })
+        Ok(Loaded { opened, lesson, scenarios, text: None, is_link: false, is_renamed: false })
     }
 
     async fn own(name: &str, bytes: &[u8], resume: Option<&str>, options: &Options) -> Result<Loaded, InputError> {
@@ -102,7 +84,7 @@ impl Loaded {
         own.notices.iter().for_each(|notice| warn(notice));
         misspelled.for_each(|warning| warn(&warning.to_string()));
         let text = Some(own.text().into());
-        Ok(Loaded { opened, lesson, scenarios, text, former_act: None, is_link: link.is_some(), is_renamed: false })
+        Ok(Loaded { opened, lesson, scenarios, text, is_link: link.is_some(), is_renamed: false })
     }
 
     /// The slug of the lesson; `None` for a bare scenario.
@@ -140,11 +122,10 @@ impl Loaded {
             Some((sandbox, scenario)) => sandbox.opening(scenario.clone()),
             None => Opening::new(Rc::clone(&self.lesson), self.scenarios.clone()),
         };
-        (start.act, start.step) = (self.act(options).map(str::to_owned), options.step.clone());
+        (start.act, start.step) = (options.act.clone(), options.step.clone());
         (start.view, start.focus) = (options.view, options.focus.clone());
         start.settings = options.settings.clone();
         start.only_act = start.act.is_some();
-        start.may_open_earlier = self.former_act.is_some();
         let names_place = options.act.is_some() || options.step.is_some();
         if self.is_link && (options.is_resumed || !names_place) {
             self.resume(&mut start, options)?;
@@ -152,10 +133,6 @@ impl Loaded {
             start.step = options.until.or(options.time).and_then(|time| start.step_at(time));
         }
         Ok(start)
-    }
-
-    fn act<'a>(&'a self, options: &'a Options) -> Option<&'a str> {
-        options.act.as_deref().or(self.former_act.as_deref())
     }
 
     fn resume(&self, start: &mut Opening, options: &Options) -> Result<(), InputError> {
@@ -202,7 +179,7 @@ impl Loaded {
             InputError::new("widget.attribute", format!("The topic cannot be renamed to \"{new}\". {reason}"))
                 .at("topic")
         };
-        let act = self.act(options).and_then(|id| self.lesson.act(id)).or(self.lesson.acts.first());
+        let act = options.act.as_deref().and_then(|id| self.lesson.act(id)).or(self.lesson.acts.first());
         let first = act.and_then(|act| self.scenarios.get(&act.scenario)?.topics.first());
         let old = first.ok_or_else(|| refused("The scenario has no topic.".to_owned()))?.name.clone();
         for scenario in self.scenarios.values_mut() {

@@ -3,7 +3,6 @@
 //! The life cycle, error messages and the crash card are in `element.js`. Start reading at [`handle`].
 
 mod answers;
-mod candidates;
 pub(crate) mod content;
 pub(crate) mod figure_widget;
 pub mod handle;

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use course::{LinkWriter, Shared};
-use embedding::options::{Options, Steps, Untouched};
+use embedding::options::{Options, Steps};
 use embedding::settings;
 use engine::{Command, InputError};
 use picture::Action;
@@ -16,7 +16,6 @@ use ui::session::{Rate, Subscription};
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
 use super::answers;
-use super::candidates::Candidates;
 use super::content::Mount;
 use super::host::Host;
 use super::load::Loaded;
@@ -30,7 +29,7 @@ pub struct Model(Rc<Inner>);
 
 struct Inner {
     host: Host,
-    candidates: Candidates,
+    loaded: Loaded,
     options: RefCell<Rc<Options>>,
     lesson: RefCell<LessonHandle>,
     /// Incremented whenever the lesson handle is replaced.
@@ -53,13 +52,13 @@ impl Model {
     /// Opens what was loaded, where the attributes say. Call [`Model::close`] at the end.
     ///
     /// That takes several tasks. Returns `None` if it is no longer wanted after them.
-    pub async fn new(mount: &Mount, candidates: Candidates) -> Result<Option<Model>, InputError> {
+    pub async fn new(mount: &Mount, loaded: Loaded) -> Result<Option<Model>, InputError> {
         let (host, options) = (mount.host.clone(), mount.options.clone());
-        let opening = checked(&host, candidates.shown().opening(&options)?, &options);
+        let opening = checked(&host, loaded.opening(&options)?, &options);
         let lesson = LessonHandle::open_in_slices(opening.clone()).await?;
         let model = Model(Rc::new(Inner {
             host,
-            candidates,
+            loaded,
             options: RefCell::new(Rc::new(options)),
             lesson: RefCell::new(lesson),
             generation: Cell::new(0),
@@ -108,7 +107,7 @@ impl Model {
     }
 
     pub fn loaded(&self) -> &Loaded {
-        self.0.candidates.shown()
+        &self.0.loaded
     }
 
     /// The running lesson or scenario. A reset replaces it.
@@ -216,81 +215,18 @@ impl Model {
         self.lesson().session().finish_work();
         let before = self.0.options.replace(Rc::new(options));
         self.notify();
-        let candidates = &self.0.candidates;
-        if !candidates.may_change(&self.lesson()) {
-            return self.apply_changes(&before);
-        }
-        if let Some(index) = candidates.better_for_attributes(&self.options()) {
-            let now = self.options();
-            let sets_playback = (before.time, before.autoplay) != (now.time, now.autoplay);
-            return if sets_playback { self.change_act(index) } else { self.continue_in_act(index) };
-        }
-        let result = self.apply_changes(&before);
-        candidates.mark_untouched(&self.lesson());
-        result
-    }
-
-    /// The time that the page has chosen carries over to another act.
-    pub fn note_seek(&self) {
-        self.0.candidates.set_opened_at(None);
-    }
-
-    /// Changes to the act that a command was written for, if that is allowed. Returns whether it did.
-    pub fn change_act_for(&self, command: &Command) -> Result<bool, InputError> {
-        let candidates = &self.0.candidates;
-        let before = self.lesson();
-        if !candidates.may_change(&before) {
-            return Ok(false);
-        }
-        let better = before.session().read(|player| candidates.better_for_command(&self.options(), player, command));
-        let Some(index) = better else { return Ok(false) };
-        self.continue_in_act(index)?;
-        Ok(true)
-    }
-
-    /// Changes the act, and keeps the time that the page has chosen and whether it plays.
-    fn continue_in_act(&self, index: usize) -> Result<(), InputError> {
-        let before = self.lesson();
-        let moved_to = before.session().read(|player| self.0.candidates.moved_to(player));
-        let was_playing = before.session().read(Player::is_playing);
-        self.change_act(index)?;
-        if let Some(time) = moved_to {
-            self.lesson().session().apply(|player| player.seek(time));
-        }
-        if !was_playing {
-            self.pause();
-        } else if !self.lesson().session().read(Player::is_playing) {
-            self.play();
-        }
-        Ok(())
-    }
-
-    fn change_act(&self, candidate: usize) -> Result<(), InputError> {
-        let options = self.options();
-        let opening = self.0.candidates.get(candidate).opening(&options)?;
-        let lesson = self.open(opening)?;
-        self.0.candidates.show(candidate);
-        self.0.scorecard.take();
-        self.replace(lesson);
-        self.start();
-        self.follow();
-        Ok(())
-    }
-
-    /// Applies the attributes that differ from those before to the open act.
-    fn apply_changes(&self, before: &Options) -> Result<(), InputError> {
         let now = self.options();
         if (before.view, &before.focus, &before.layers, &before.controls, &before.lock)
             != (now.view, &now.focus, &now.layers, &now.controls, &now.lock)
         {
-            self.reframe(before)?;
+            self.reframe(&before)?;
         }
         let lesson = self.lesson();
         if let Some(speed) = now.speed.filter(|_| before.speed != now.speed) {
             lesson.session().apply(|player| player.transport.set_speed(speed));
         }
         let result = now
-            .changed_settings(before)
+            .changed_settings(&before)
             .try_for_each(|(name, value)| lesson.apply(|runner, player| runner.configure(player, name, value)));
         if let Some(time) = now.time.filter(|_| before.time != now.time) {
             lesson.session().apply(|player| player.seek(time));
@@ -307,9 +243,6 @@ impl Model {
 
     /// Leaves the frame loop, because the widget is taken out of the page.
     pub fn close(&self) {
-        if let Some(untouched) = self.0.candidates.untouched(&self.lesson()) {
-            self.host().saved_untouched(&self.link(), untouched);
-        }
         drop((self.0.subscriptions.take(), self.0.clip.take(), self.0.on_change.take()));
         self.lesson().close();
     }
@@ -347,9 +280,6 @@ impl Model {
             None if options.time.is_none() => lesson.apply(LessonRunner::start_sandbox),
             None => lesson.apply(|_, _| ()),
         }
-        self.0.candidates.mark_untouched(&lesson);
-        let has_moved = is_resumed && options.untouched == Some(Untouched::Moved);
-        self.0.candidates.set_opened_at((!has_moved).then(|| lesson.session().read(Player::now)));
     }
 
     /// Reopens the same run with the view, focus, layers and controls of the current attributes.

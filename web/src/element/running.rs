@@ -26,12 +26,6 @@ pub trait Driver {
         course::read::json_without_secrets(json, &mut secrets::Dropped::default())
             .map_err(|refused| error::from_command_json(&refused))
     }
-    /// The page has chosen the time.
-    fn note_seek(&self) {}
-    /// Opens another run if the command is meant for that one, and returns its session.
-    fn reopen_for(&self, _command: &Command) -> Result<Option<Session>, InputError> {
-        Ok(None)
-    }
     fn link(&self) -> Option<String> {
         None
     }
@@ -60,7 +54,6 @@ impl Simulation for Running {
 
     fn seek(&self, time: Time) {
         self.session.apply(|player| player.seek(time));
-        self.driver.note_seek();
     }
 
     fn turn(&self, forward: bool) {
@@ -80,8 +73,7 @@ impl Simulation for Running {
 
     fn act(&self, json: &str) -> Result<JsValue, InputError> {
         let command = self.driver.read_command(json)?;
-        let session = self.driver.reopen_for(&command)?.unwrap_or_else(|| self.session.clone());
-        let outcomes = session.apply(|player| player.act(None, &command))?;
+        let outcomes = self.session.apply(|player| player.act(None, &command))?;
         Ok(outcomes.first().map_or(JsValue::NULL, value::to_js))
     }
 

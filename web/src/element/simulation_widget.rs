@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use course::Panel;
+use embedding::effect;
 use embedding::options::{Options, Source, Steps};
 use engine::{Command, InputError};
 use messages::Language;
@@ -10,7 +11,7 @@ use player::LessonRunner;
 use ui::lesson::handle::Move;
 use ui::loading::parts::Part;
 use ui::loading::shipped;
-use ui::session::Session;
+use ui::warnings::warn;
 use yew::html;
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation, Translated};
@@ -32,12 +33,15 @@ pub async fn open(mut mount: Mount) -> Mounted {
     }
     let options = &mount.options;
     let Some(source) = &options.source else { return Ok(None) };
-    let candidates = load(source, options).await?;
-    let (opening, is_course) = (candidates.shown().opening(options)?, candidates.shown().is_course());
+    let loaded = load(source, options).await?;
+    let opening = loaded.opening(options)?;
+    let is_course = loaded.is_course();
+    if matches!(source, Source::Lesson(_)) {
+        effect::warnings(&opening, options).iter().for_each(|warning| warn(warning));
+    }
     ui::loading::prefetch::load_for(&opening).await?;
     let language = if is_course { Language::ENGLISH } else { language::load(&mount.host, options, None).await };
-    // A later change of act cannot wait for a download.
-    if candidates.any_step_needs_console(options) || options.named_panels().any(|panel| panel == Panel::Terminal) {
+    if options.named_panels().any(|panel| panel == Panel::Terminal) {
         Part::Console.load().await?;
     }
     if options.has_panels() {
@@ -46,7 +50,7 @@ pub async fn open(mut mount: Mount) -> Mounted {
     if !(mount.is_wanted)() {
         return Ok(None);
     }
-    let model = language::within(language, Model::new(&mount, candidates)).await?;
+    let model = language::within(language, Model::new(&mount, loaded)).await?;
     let Some(model) = model else { return Ok(None) };
     let view = html! { <WidgetView model={model.clone()} /> };
     let app = if is_course { Rendered::english(&mount, view) } else { Rendered::translated(&mount, view, language) };
@@ -129,14 +133,6 @@ impl Driver for Model {
 
     fn read_command(&self, json: &str) -> Result<Command, InputError> {
         Model::read_command(self, json)
-    }
-
-    fn note_seek(&self) {
-        Model::note_seek(self);
-    }
-
-    fn reopen_for(&self, command: &Command) -> Result<Option<Session>, InputError> {
-        Ok(self.change_act_for(command)?.then(|| self.lesson().session().clone()))
     }
 
     fn link(&self) -> Option<String> {

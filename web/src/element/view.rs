@@ -8,7 +8,7 @@ use embedding::settings;
 use messages::{Language, tr};
 use ui::controls;
 use ui::drawer::Tab;
-use ui::figure::{BarParts, Figure, Offered, Refusal, TimeBar, ViewTabs, view_title};
+use ui::figure::{BarParts, Figure, Refusal, TimeBar, view_title};
 use ui::glossary::TermDialog;
 use ui::language::{use_author_tag, use_language};
 use ui::lesson::command::StepCommand;
@@ -30,9 +30,6 @@ use yew::{
 };
 
 use super::model::{Model, use_model};
-
-/// More view tabs than this do not fit a phone, and become a drop-down list.
-const TABS_MAX: usize = 3;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct WidgetProps {
@@ -75,13 +72,11 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
             <div class="figure-card widget-body" tabindex="-1" data-one-picture={lesson.read(|runner, _| runner.is_one_picture()).then_some("")}>
                 <div class="widget-stage" part="stage" role="group" aria-label={label.clone()}>
                     <div class="widget-controls" part="controls">
-                        { view_tabs(&lesson, &options) }
                         if !editable.is_empty() { <SettingFields lesson={lesson.clone()} controls={editable} /> }
                         if !locked.is_empty() { <SettingFields lesson={lesson.clone()} controls={locked} locked=true /> }
                         { buttons(model, &options) }
                     </div>
-                    <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
-                        strip={options.panels.is_none() && lesson.read(|runner, _| runner.has_hash_strip())} {label} />
+                    <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()} {label} />
                     if options.controls.as_ref().is_none_or(|named| !named.is_empty()) {
                         <TimeBar session={session.clone()} parts={bar_parts(&options)} present={options.controls.is_none()} {on_toggle_play} {on_playground} />
                     }
@@ -147,19 +142,6 @@ pub fn bar_parts(options: &Options) -> BarParts {
         pace: true,
         branches: options.shows("branch"),
         help: false,
-    }
-}
-
-/// Tabs for the views that names in `panels` stand for, beside the lesson's own.
-fn view_tabs(lesson: &LessonHandle, options: &Options) -> Html {
-    let named: Vec<View> = options.named_panels().filter_map(|panel| View::from_id(panel.view()?)).collect();
-    let own = lesson.read(|runner, player| runner.views(player));
-    let views: Rc<[View]> =
-        View::ALL.into_iter().chain([View::Board]).filter(|view| named.contains(view) || own.contains(view)).collect();
-    html! {
-        if !named.is_empty() && views.len() > 1 {
-            <ViewTabs session={lesson.session().clone()} compact={views.len() > TABS_MAX} offered={Offered::Only(views)} />
-        }
     }
 }
 

@@ -15,11 +15,11 @@ use course::IndexEntry;
 use engine::InputError;
 use ui::loading::data;
 use ui::loading::parts::{Part, lazy};
-use ui::router::{Location, Route};
+use ui::router::{AddressBar, Location, Route};
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
 
 pub use load::Loaded;
-use load::load;
+use load::{link_to_removed_act, load};
 pub use page::LessonView;
 
 /// Where in a lesson an address points.
@@ -59,9 +59,14 @@ pub struct LessonProps {
 enum Content {
     Lesson(Loaded),
     Incident,
+    /// The playground, with a link whose act the lesson no longer has.
+    Playground(AttrValue),
 }
 
 async fn content(props: &LessonProps) -> Result<Content, InputError> {
+    if let Some(link) = link_to_removed_act(props).await {
+        return Ok(Content::Playground(link.into()));
+    }
     let (index, names_place) = (data::lesson_index().await?, props.link.is_some() || props.place != Place::default());
     let opens_steps = |entry: &IndexEntry| names_place && entry.has_file();
     match index.entry(&props.slug).filter(|entry| !opens_steps(entry)).and_then(|entry| entry.incident.as_ref()) {
@@ -83,6 +88,11 @@ pub fn LessonPage(props: &LessonProps) -> Html {
             wasm_bindgen_futures::spawn_local(async move {
                 match content(&props).await {
                     Ok(Content::Lesson(opened)) if has_left.get() => opened.lesson.close(),
+                    Ok(Content::Playground(link)) if !has_left.get() => {
+                        // The playground takes its link out of the address once the run is stored.
+                        Location::new(Route::Shared(link.to_string())).replace();
+                        loaded.set(Some(Ok(Content::Playground(link))));
+                    }
                     result => loaded.set(Some(result)),
                 }
             });
@@ -94,6 +104,10 @@ pub fn LessonPage(props: &LessonProps) -> Html {
         Some(Ok(Content::Incident)) => {
             let slug = props.slug.clone();
             lazy(Part::Incident, move || super::tables::incident()(slug.clone()))
+        }
+        Some(Ok(Content::Playground(link))) => {
+            let link = link.clone();
+            lazy(Part::Tools, move || (super::tables::tools().shared_playground)(link.clone()))
         }
         Some(Ok(Content::Lesson(loaded))) => html! { <LessonView loaded={loaded.clone()} /> },
         Some(Err(error)) => {

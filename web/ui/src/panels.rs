@@ -46,7 +46,7 @@ pub fn key_text_chip(styles: &KeyStyles, text: &str) -> Html {
     }
 }
 
-/// The name of a panel on its tab. A name that stands for a view has no tab.
+/// The name of a panel on its tab.
 pub fn panel_title(panel: Panel) -> &'static str {
     match panel {
         Panel::HashSteps => "Hash steps",
@@ -56,6 +56,5 @@ pub fn panel_title(panel: Panel) -> &'static str {
         Panel::Terminal => "Terminal",
         Panel::Counter => "Counters",
         Panel::AssignorBench => "Assignors",
-        _ => panel.name(),
     }
 }

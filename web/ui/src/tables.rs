@@ -35,10 +35,8 @@ pub const DOWNLOAD_CODE: DownloadCard = |request| html! { <Download page={&PAGE}
 pub struct Panels {
     /// How compared runs differ.
     pub differences: fn(&Session) -> Html,
-    /// How the last record got its partition.
-    pub strip: fn(&Session) -> Html,
     /// A panel that a lesson opens.
-    pub lesson_panel: fn(Panel, &Session, &Settings) -> Option<Html>,
+    pub lesson_panel: fn(Panel, &Session, &Settings) -> Html,
     /// The named panels below a widget, for a generation of its run.
     pub named: fn(&Session, &Settings, &[String], u32) -> Html,
 }

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use course::{Control, Settings};
-use player::{Opening, Sandbox};
+use course::{Control, Lesson, Settings};
+use player::Sandbox;
 use routes::{Location, Route};
 
+use crate::language;
 use crate::options::Options;
-use crate::{fallback, language};
 
 /// The lesson that the page opens with.
 pub const FIRST_LESSON: &str = "one-key-two-libraries";
@@ -224,26 +224,14 @@ impl Choices {
     }
 
     /// Names the act that the widget would open, so that a snippet keeps it when the lesson's acts are reordered.
-    /// `start` is the lesson with its scenarios.
-    pub fn name_act(&mut self, start: &Opening) {
+    pub fn name_act(&mut self, lesson: &Lesson) {
         if self.is_whole_lesson || !self.act().is_empty() {
             return;
         }
-        let mut attributes = BTreeMap::new();
-        attributes.extend(self.attributes().into_iter().map(|(name, value)| (name.to_owned(), value)));
-        let (options, _) = Options::read(&attributes, |_| None);
-        let acts = &start.lesson.acts;
-        let of_step = options
-            .step
-            .as_deref()
-            .and_then(|step| acts.iter().find(|act| act.steps.iter().any(|known| known.ids().any(|id| id == step))));
-        let first = Opening { settings: options.settings.clone(), ..start.clone() };
-        let mut openings = vec![first.clone()];
-        for id in fallback::former_acts(&start.lesson, &options) {
-            openings.push(Opening { act: Some(id.clone()), ..first.clone() });
-        }
-        let former = openings[fallback::for_attributes(&openings, &options, 0)].act.as_ref();
-        self.kept.insert(0, ("lesson-act", former.unwrap_or(&of_step.unwrap_or(&acts[0]).id).clone()));
+        let step = self.kept.iter().find(|(name, _)| *name == "step").map(|(_, id)| id);
+        let of_step = lesson.acts.iter().find(|act| act.steps.iter().any(|known| Some(&known.id) == step));
+        let act = of_step.unwrap_or(&lesson.acts[0]);
+        self.kept.insert(0, ("lesson-act", act.id.clone()));
     }
 
     /// Shows the run of a share link, which has its own lesson, settings, view and time, but no layers.

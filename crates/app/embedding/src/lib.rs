@@ -3,7 +3,7 @@
 pub mod article;
 pub mod choices;
 pub mod draft;
-pub mod fallback;
+pub mod effect;
 pub mod frame;
 pub mod language;
 pub mod options;

@@ -62,29 +62,6 @@ pub enum Steps {
     Omitted,
 }
 
-/// Where a widget was when it left the document before anybody had acted. It may still change its act.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Untouched {
-    /// Where its act opens.
-    AtOpening,
-    /// At a time that it has played to, or that was chosen.
-    Moved,
-}
-
-impl Untouched {
-    /// The text that the element keeps beside the link.
-    pub fn name(self) -> &'static str {
-        match self {
-            Untouched::AtOpening => "at-opening",
-            Untouched::Moved => "moved",
-        }
-    }
-
-    fn from_name(name: &str) -> Option<Untouched> {
-        [Untouched::AtOpening, Untouched::Moved].into_iter().find(|state| state.name() == name)
-    }
-}
-
 /// The attributes of a widget.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
@@ -104,8 +81,6 @@ pub struct Options {
     pub steps: Steps,
     /// The source is the link at which the element was before a crash, or before it left the document.
     pub is_resumed: bool,
-    /// Set if it is resumed from a shipped lesson in which nobody had acted.
-    pub untouched: Option<Untouched>,
     /// Overrides the lesson's view, or the scenario's default view.
     pub view: Option<View>,
     /// What the view is about.
@@ -153,9 +128,8 @@ impl Options {
         let panels = reader.words("panels", &[&PANELS[..], &Panel::ALL.map(Panel::name)[..]].concat());
         let figure = reader.figure();
         let practice = reader.practice().filter(|_| figure.is_none());
-        let mut options = Options {
+        let options = Options {
             is_resumed: resume.is_some(),
-            untouched: resume.as_ref().and_then(|_| Untouched::from_name(&reader.text("untouched")?)),
             source: if practice.is_some() || figure.is_some() { None } else { reader.source(view, resume) },
             practice,
             figure,
@@ -186,29 +160,17 @@ impl Options {
         if options.is_keys_only() {
             reader.refuse_without_simulation();
         }
-        options.open_in_named_view();
         (options, reader.problems)
     }
 
-    /// The lesson panels that `panels` names, those that stand for a view included.
+    /// The lesson panels that `panels` names.
     pub fn named_panels(&self) -> impl Iterator<Item = Panel> {
         Panel::ALL.into_iter().filter(|panel| self.panels.as_ref().is_some_and(|named| named.contains(panel.name())))
     }
 
     /// Whether `panels` names something to show below the figure.
     pub fn has_panels(&self) -> bool {
-        let is_below = |name: &String| name != "steps" && PANELS.contains(&name.as_str());
-        self.panels.iter().flatten().any(is_below) || self.named_panels().any(|panel| panel.view().is_none())
-    }
-
-    /// Opens in the first view that `panels` stands for, unless `view` or a lesson's text needs another one.
-    fn open_in_named_view(&mut self) {
-        let has_text = self.steps == Steps::Shown && !matches!(self.source, Some(Source::Scenario(_)));
-        let first = self.named_panels().find(|panel| panel.view().is_some());
-        if let Some(panel) = first.filter(|_| self.source.is_some() && self.view.is_none() && !has_text) {
-            self.view = panel.view().and_then(View::from_id);
-            self.focus = self.focus.take().or(panel.focus().map(str::to_owned));
-        }
+        self.panels.iter().flatten().any(|name| name != "steps")
     }
 
     /// Whether there is a source, a practice item or a figure.
@@ -386,15 +348,10 @@ mod tests {
     }
 
     #[test]
-    fn a_panel_name_opens_the_view_that_it_stands_for() {
-        for panel in Panel::ALL {
-            let options = check(&format!("scenario=a\npanels={}", panel.name()), &[]);
-            assert_eq!(options.view.map(View::id), panel.view());
+    fn a_view_is_not_a_panel() {
+        for name in ["shelf", "timeline", "storage"] {
+            assert_eq!(check(&format!("scenario=a\npanels={name}"), &["panels"]).view, None);
         }
-        assert_eq!(check("lesson=a\npanels=coordinator-hash", &[]).focus.as_deref(), Some("coordinator:"));
-        assert_eq!(check("lesson=a\npanels=shelf\nview=topic", &[]).view, Some(View::Topic));
-        assert_eq!(check("lesson=a\npanels=shelf steps", &[]).view, None, "the text is about the lesson's view");
-        assert!(!check("panels=compare", &["lesson"]).is_keys_only());
     }
 
     #[test]

@@ -101,7 +101,7 @@ impl Simulated {
         if let Some(known) = self.0.borrow().answered.iter().find(is_same) {
             return known.verdict.clone();
         }
-        let verdict = prediction.answer_in_slices(scenario, settings).await.map_err(|error| error.to_string());
+        let verdict = prediction.answer(scenario, settings).await.map_err(|error| error.to_string());
         let prediction = prediction.clone();
         let scenario = scenario.clone();
         let settings = settings.clone();

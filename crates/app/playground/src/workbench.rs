@@ -143,7 +143,7 @@ impl Workbench {
     /// # Errors
     /// The link does not fit its scenario.
     pub fn open_link(&mut self, player: &mut Player, shared: Shared, scenario: &Scenario) -> Result<(), InputError> {
-        self.open_link_as(player, shared, scenario, Provenance::default())
+        self.open_link_as(player, shared, scenario, Provenance::default(), Vec::new())
     }
 
     /// [`Workbench::open_link`] for a link that may come from the browser's storage.
@@ -156,10 +156,11 @@ impl Workbench {
         shared: Shared,
         scenario: &Scenario,
         provenance: Provenance,
+        notices: Vec<String>,
     ) -> Result<(), InputError> {
         let opening = Opening { provenance, ..Opening::of_link(&shared, scenario) };
         let task = Task::Link(Box::new((Placing::new(shared, scenario)?, opening)));
-        self.begin(player, task, Purpose::Open { notices: Vec::new() });
+        self.begin(player, task, Purpose::Open { notices });
         self.work.iter_mut().for_each(|work| work.plays = false);
         Ok(())
     }

@@ -131,7 +131,7 @@ impl Measure {
             Measure::LongestBlock { producer } => clients::longest_block(run, producer)?.millis().into(),
             Measure::BufferSize { producer } => clients::buffer_bytes(run, producer)?.div_ceil(1_024).into(),
             Measure::MostLeaders => cluster::most_leaders(run)?.into(),
-            Measure::Grown => events::count(recent, Filter::kind("partitions_created"), None).into(),
+            Measure::Grown => events::count(recent, Filter::kind("partitions_created")).into(),
             Measure::FirstRun => records::first_streak(run).into(),
             Measure::Scanned { topic, partition, offset } => {
                 logs::scanned(run, source, topic, *partition, *offset)?.into()

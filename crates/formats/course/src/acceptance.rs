@@ -71,13 +71,6 @@ pub fn timeline(spec: &RunSpec, lesson: &Lesson, scenarios: &Scenarios) -> Resul
 
 fn without_recording(check: &Check, lesson: &Lesson, scenarios: &Scenarios) -> Result<Finding, InputError> {
     match check {
-        Check::Prediction { id, settings, expected } => {
-            let prediction =
-                lesson.prediction(id).ok_or_else(|| invalid(format!("there is no prediction \"{id}\"")))?;
-            let act = prediction.act.as_ref().or(lesson.acts.first().map(|act| &act.id));
-            let (scenario, own) = setup(act.map_or("", |id| id), lesson, scenarios)?;
-            Ok(Finding::new(expected, prediction.answer(scenario, &own.with(settings))?))
-        }
         Check::Refused { act, settings, expected } => {
             let (scenario, own) = setup(act, lesson, scenarios)?;
             let error = own.with(settings).apply(scenario).and_then(|scenario| Recording::start(&scenario)).err();

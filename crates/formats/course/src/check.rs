@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use engine::Duration;
 use serde::Deserialize;
 
-use crate::predict::Answer;
 use crate::query::{Planned, Reading};
 use crate::settings::Settings;
 
@@ -138,13 +137,6 @@ pub enum Check {
     Share { stage: RunSpec, partition: u32, percent: String },
     /// How many partitions of the first topic hold records.
     PartitionsUsed { stage: RunSpec, expected: u64 },
-    /// The computed answer of a prediction.
-    Prediction {
-        id: String,
-        #[serde(default)]
-        settings: Settings,
-        expected: Answer,
-    },
     /// The value at a [path](crate::query::state).
     State { stage: RunSpec, path: String, expected: Reading },
     /// The values at several paths.

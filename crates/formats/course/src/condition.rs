@@ -194,7 +194,7 @@ impl Condition {
                 clients::known_partitions(run, producer, topic) == Some(*partitions)
             }
             Condition::Seen { kind, contains, at_least } => {
-                events::count(run, Filter { kind, contains }, None) as u64 >= *at_least
+                events::count(run, Filter { kind, contains }) as u64 >= *at_least
             }
             Condition::Failed { contains } => {
                 events::errors(run).any(|error| error.error.contains(contains) || error.to_string().contains(contains))
@@ -253,7 +253,7 @@ mod tests {
             settings: &settings,
             printed: "Created topic events.",
             refused: "Must set acks to all.",
-            panels: &BTreeSet::from([Panel::Compare]),
+            panels: &BTreeSet::from([Panel::Counter]),
             progress: &progress,
             lesson: "lesson",
         };
@@ -293,7 +293,7 @@ mod tests {
         check("when = 'refused'\ncontains = 'linger'", false);
         check("when = 'set'\nsetting = 'partitions'\nvalue = '3'", true);
         check("when = 'set'\nsetting = 'client'\nvalue = 'java'", false);
-        check("when = 'open'\npanel = 'compare'", true);
+        check("when = 'open'\npanel = 'counter'", true);
         check("when = 'open'\npanel = 'terminal'", false);
         check("when = 'answered'\nprediction = 'asked'", true);
         check("when = 'all'\nof = [{ when = 'time', at = '1 s' }, { when = 'open', panel = 'terminal' }]", false);

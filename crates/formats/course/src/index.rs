@@ -28,15 +28,12 @@ pub struct IndexEntry {
     /// Kebab-case name.
     pub slug: String,
     pub title: String,
-    /// The scenarios that its acts use, in order. Empty for a lesson that is not available yet.
+    /// The scenarios that its acts use, in order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub scenarios: Vec<String>,
     /// The id of the practice item that its page opens. Such an entry has a lesson file only if it lists scenarios.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub incident: Option<String>,
-    /// The lesson is not available yet and has no page.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub later: bool,
 }
 
 impl IndexEntry {
@@ -52,25 +49,22 @@ impl Index {
         crate::scenario_file::json_text(text, "index.invalid")
     }
 
-    /// The available lessons that have a file, in order, each with its group.
+    /// The lessons that have a file, in order, each with its group.
     pub fn built(&self) -> impl Iterator<Item = (&Group, &IndexEntry)> {
         self.listed().filter(|(_, lesson)| lesson.has_file())
     }
 
-    /// The available lesson or incident with this slug.
+    /// The lesson or incident with this slug.
     pub fn entry(&self, slug: &str) -> Option<&IndexEntry> {
         self.listed().map(|(_, lesson)| lesson).find(|lesson| lesson.slug == slug)
     }
 
-    /// The available lessons and incidents, in order, each with its group.
+    /// The lessons and incidents, in order, each with its group.
     pub fn listed(&self) -> impl Iterator<Item = (&Group, &IndexEntry)> {
-        self.groups
-            .iter()
-            .flat_map(|group| group.lessons.iter().map(move |lesson| (group, lesson)))
-            .filter(|(_, lesson)| !lesson.later)
+        self.groups.iter().flat_map(|group| group.lessons.iter().map(move |lesson| (group, lesson)))
     }
 
-    /// The previous and the next available lesson.
+    /// The previous and the next lesson.
     pub fn neighbors(&self, slug: &str) -> (Option<&IndexEntry>, Option<&IndexEntry>) {
         let built: Vec<&IndexEntry> = self.listed().map(|(_, lesson)| lesson).collect();
         let Some(place) = built.iter().position(|lesson| lesson.slug == slug) else {

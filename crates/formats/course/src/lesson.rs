@@ -2,15 +2,12 @@
 //!
 //! Answers and numbers are computed from the simulation, by `predict` and `check`.
 
-mod completion;
-mod panel_views;
 mod step;
 mod validate;
 
 use std::collections::BTreeMap;
 
 use engine::InputError;
-use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
 #[cfg(feature = "check")]
@@ -19,7 +16,6 @@ use crate::claim::{self, Claim};
 use crate::panel::Panel;
 use crate::predict::{Prediction, Question};
 use crate::settings::Settings;
-pub use completion::Completion;
 pub use step::{Callout, Step, StepAction, StepQuestion};
 
 /// One lesson. All prose is Markdown with links such as `[offset](glossary:offset)`.
@@ -44,9 +40,6 @@ pub struct Lesson {
     /// The acts, in order. The first opens with the page.
     #[serde(rename = "act")]
     pub acts: Vec<Act>,
-    /// The ids of the acts that earlier releases opened with, the latest first. A widget can fall back to them.
-    #[serde(default)]
-    pub formerly_first: Vec<String>,
     /// The settings that the learner can change.
     #[serde(default, rename = "control")]
     pub controls: Vec<Control>,
@@ -70,10 +63,7 @@ pub struct Lesson {
     // A page runs no checks, so it does not load the code that reads them.
     #[cfg(not(feature = "check"))]
     #[serde(default, rename = "check")]
-    checks: IgnoredAny,
-    // Copies of released lessons have this table.
-    #[serde(default, rename = "constant")]
-    constants: IgnoredAny,
+    checks: serde::de::IgnoredAny,
 }
 
 /// A part of a lesson: one scenario and the steps that run on it.
@@ -137,9 +127,6 @@ pub struct Act {
     /// The steps, in order.
     #[serde(default, rename = "step")]
     pub steps: Vec<Step>,
-    /// Marks the act as not available yet, and names the feature that it needs.
-    #[serde(default)]
-    pub later: Option<String>,
 }
 
 /// A measure of what a rebalance costs.
@@ -224,7 +211,7 @@ impl Act {
 
     /// Whether the lesson's lists of acts offer it.
     pub fn is_listed(&self) -> bool {
-        self.later.is_none() && !(self.deeper && self.listed == Some(false))
+        !self.deeper || self.listed != Some(false)
     }
 
     /// Whether a step shows the latest command line and its output. It does if it runs one. In an act that has the
@@ -273,7 +260,6 @@ impl Lesson {
         for goal in self.acts.iter_mut().flat_map(|act| &mut act.steps).flat_map(|step| &mut step.goal) {
             goal.check_costs();
         }
-        self.acts.iter_mut().for_each(panel_views::replace_by_views);
         Ok(self)
     }
 
@@ -289,7 +275,6 @@ impl Lesson {
             self.predictions.push(Prediction {
                 id,
                 question: text,
-                act: None,
                 compute: Question::Given { choices, answer, replies },
                 commands: Vec::new(),
                 after: explanation,
@@ -341,7 +326,7 @@ impl Lesson {
 
     /// The steps of the acts that are not optional.
     pub fn main_path(&self) -> impl Iterator<Item = &Step> {
-        self.acts.iter().filter(|act| !act.deeper && act.later.is_none()).flat_map(|act| &act.steps)
+        self.acts.iter().filter(|act| !act.deeper).flat_map(|act| &act.steps)
     }
 
     pub fn act(&self, id: &str) -> Option<&Act> {
@@ -357,10 +342,10 @@ impl Lesson {
         self.controls.iter().find(|control| control.setting == setting)
     }
 
-    /// Scenario names of all acts that can run, without repeats, the first act's first.
+    /// Scenario names of all acts, without repeats, the first act's first.
     pub fn scenarios(&self) -> Vec<&str> {
         let mut names: Vec<&str> = Vec::new();
-        for act in self.acts.iter().filter(|act| act.later.is_none()) {
+        for act in &self.acts {
             if !names.contains(&act.scenario.as_str()) {
                 names.push(&act.scenario);
             }

@@ -3,6 +3,7 @@
 //! [`LinkWriter`] saves a run, [`decode()`] reads the string, and [`replay()`] places what it holds in a new run. The
 //! format is described in `docs/contributing/stored-formats.md`.
 
+mod archive;
 mod comparison;
 mod corrections;
 mod cursor;
@@ -29,7 +30,7 @@ pub use writer::LinkWriter;
 
 use crate::scrub::{Unknown, scrub};
 use crate::settings::{Settings, is_view_input};
-use crate::{Lesson, read, suggest, tree};
+use crate::{Lesson, read, tree};
 
 /// The newest version of links. All versions up to it are read.
 pub const VERSION: u32 = 4;
@@ -229,16 +230,11 @@ fn json_checksum(scenario: &Scenario) -> u32 {
     crc32(&serde_json::to_vec(&spelled).expect("a scenario is made of text, numbers and lists"))
 }
 
-/// The index of the act that a link names.
-///
-/// # Errors
-/// The lesson has no such act.
-pub fn find_act(lesson: &Lesson, id: &str) -> Result<usize, InputError> {
-    lesson.acts.iter().position(|act| act.id == id).ok_or_else(|| {
-        let message = format!("The lesson \"{}\" has no act \"{id}\".", lesson.slug);
-        let hint = suggest::hint(id, lesson.acts.iter().map(|act| act.id.as_str()));
-        InputError::new("link.unknown_act", message).at("act").hint(hint)
-    })
+/// The index of the act that a link was saved in, or `None` if the lesson no longer has that act with the link's scenario.
+pub fn find_act(lesson: &Lesson, shared: &Shared) -> Option<usize> {
+    let LinkScenario::Name(scenario) = &shared.scenario else { return None };
+    let is_named = |id: &String| shared.act.as_ref().is_none_or(|named| named == id);
+    lesson.acts.iter().position(|act| act.scenario == *scenario && is_named(&act.id))
 }
 
 /// The text of a link: letters, digits, `-` and `_`. Secrets and the values of unknown configs are left out. To save a
@@ -277,6 +273,7 @@ pub fn pack(version: u8, content: &[u8]) -> String {
 pub fn decode(link: &str) -> Result<Shared, LinkError> {
     let (version, content) = unpack(link, VERSION as u8)?;
     let mut shared = read_content(&content)?;
+    archive::restore(&mut shared.scenario);
     if let Some(script) = &mut shared.script {
         script.has_former_defaults = u32::from(version) <= FORMER_DEFAULTS_VERSION;
     }

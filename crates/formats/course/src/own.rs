@@ -9,7 +9,6 @@ mod error;
 mod fields;
 mod figure_text;
 mod file;
-mod first_format;
 mod shorthand;
 mod source;
 mod topics;
@@ -89,7 +88,6 @@ impl OwnLesson {
         let figure = read_figure(&source, &tree, compile)?;
         let of_figure = figure.iter().flat_map(|figure| &figure.scenario.topics).map(|topic| topic.name.as_str());
         let undeclared = topics::undeclared(&tree, of_figure.collect());
-        let is_first_format = first_format::matches(&tree);
         let (mut lesson, scenario, layout) = if has_lesson_fields(&tree) {
             read_lesson(&source, tree, figure.as_ref())?
         } else {
@@ -99,14 +97,9 @@ impl OwnLesson {
         lesson.is_own = true;
         // The topics of shipped scenarios are not known here.
         let is_inline = |name: &&str| scenario.as_ref().is_some_and(|inline| inline.name == *name);
-        let mut warnings = if lesson.scenarios().iter().all(is_inline) { undeclared } else { Vec::new() };
-        if is_first_format {
-            warnings.extend(braces::literal_names(&lesson));
-            first_format::convert(&mut lesson);
-        } else {
-            let steps = lesson.acts.iter_mut().flat_map(|act| &mut act.steps);
-            steps.flat_map(Step::texts_mut).for_each(|text| *text = braces::escape_json(text));
-        }
+        let warnings = if lesson.scenarios().iter().all(is_inline) { undeclared } else { Vec::new() };
+        let steps = lesson.acts.iter_mut().flat_map(|act| &mut act.steps);
+        steps.flat_map(Step::texts_mut).for_each(|text| *text = braces::escape_json(text));
         let of_figure = figure.into_iter().flat_map(|figure| figure_text::locate(&source, figure.warnings));
         let warnings = of_figure.chain(warnings.into_iter().map(|error| source.locate(error))).collect();
         let own = OwnLesson { lesson: Rc::new(lesson), scenario, notices, warnings, layout, source };

@@ -33,7 +33,7 @@ impl Prepared {
     pub fn json(text: &str, scenarios: &BTreeMap<String, Scenario>) -> Result<String, InputError> {
         let mut tree = read::any_tree(text).map_err(|refused| refused.input_error(CODE))?;
         if let Value::Object(fields) = &mut tree {
-            fields.retain(|name, _| !["check", "constant"].contains(&name.as_str()));
+            fields.retain(|name, _| name != "check");
         }
         let templates = templates(&Lesson::from_toml(text)?);
         let html: BTreeMap<&str, String> = templates.iter().map(|text| (&*text.markdown, text.render())).collect();

@@ -21,7 +21,7 @@ use engine::log_view::{LogView, Lookup};
 use engine::{Duration, Event, InputError, Observer, Scenario, Snapshot, Time, Timeline};
 
 pub use reading::{Comparison, Fraction, Reading};
-pub use recording::{Planned, Recording, find_event};
+pub use recording::{Planned, Recording};
 
 /// A live or finished run at one moment, and the period before it that queries about events cover.
 #[derive(Clone, Copy, Debug)]

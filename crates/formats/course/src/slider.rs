@@ -59,9 +59,6 @@ pub struct Cost {
     /// The unit to show after a limit that is a plain number, such as `records/s`.
     #[serde(default)]
     pub unit: String,
-    /// Accepted for older files. It has no effect.
-    #[serde(default)]
-    pub log: bool,
 }
 
 impl<'de> Deserialize<'de> for Stop {

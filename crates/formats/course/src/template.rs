@@ -82,16 +82,6 @@ pub fn replace_names(text: &str, replace: &mut dyn FnMut(&str, &str) -> String) 
     replaced + &rest.replace("{{", "{").replace("}}", "}")
 }
 
-/// The name in each `{name}` of a text.
-pub(crate) fn names(text: &str) -> Vec<String> {
-    let mut names = Vec::new();
-    replace_names(text, &mut |name, _| {
-        names.push(name.to_owned());
-        String::new()
-    });
-    names
-}
-
 /// Doubles every brace, so that [`replace_names`] returns the original text.
 pub fn escape_braces(text: &str) -> String {
     text.replace('{', "{{").replace('}', "}}")

@@ -5,8 +5,8 @@
 //! `client.rack` if all have one. As room runs out, partitions lose their rows, tiles lose their details and then their
 //! names, and finally counts replace them.
 //!
-//! The focus may name a topic or one of its partitions, which hides the other topics. The selected item and those in
-//! [`viewkit::Subject::pointed`] get rings with the ids `selected:ID` and `pointed:ID`. The clients and partitions that
+//! The focus may name a topic or one of its partitions, which hides the other topics. The selected item gets a ring
+//! with the id `selected:ID`. The clients and partitions that
 //! have the picture's [`viewkit::layout::Attention`] are aggregated last.
 //!
 //! Layers: `offsets` (log end offsets, keys and record counts), `producers` (always shown in a run without consumers),
@@ -102,20 +102,19 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     coordinators::draw(&mut picture, &model, &layout, &wires);
     clients::draw(&mut picture, &model, &layout, &traffic);
     footer::draw(&mut picture, &model, &layout, &traffic);
-    input.subject.pointed.iter().for_each(|id| ring(&mut picture, "pointed", id, Tone::Ink));
-    input.subject.selection.iter().for_each(|id| ring(&mut picture, "selected", id, Tone::Accent));
+    input.subject.selection.iter().for_each(|id| ring(&mut picture, id));
     summary::describe(&mut picture, &model, &traffic);
     let choose = || crate::receipt::confirmed(input, outcome::of(&model, &traffic).outcome());
     (picture, Outcome::translated(&choose))
 }
 
 /// Draws a ring around the item with this id, or around the item that stands for it.
-fn ring(picture: &mut Picture, kind: &str, id: &str, tone: Tone) {
+fn ring(picture: &mut Picture, id: &str) {
     let named = || picture.items.iter().map(AsRef::as_ref).find(|item: &&Item| item.tone_as(id).is_some());
     let Some(body) = picture.item(id).or_else(named).and_then(|item| item.parts.first()) else { return };
     let radius = if let picture::Shape::Rect(_, radius) = body.shape { radius } else { 4.0 };
-    let outline = Part::rect(body.bounds().inset(-2.5, -2.5), radius + 2.5).stroke(tone, 2.5);
-    let id = format!("{kind}:{id}");
+    let outline = Part::rect(body.bounds().inset(-2.5, -2.5), radius + 2.5).stroke(Tone::Accent, 2.5);
+    let id = format!("selected:{id}");
     if picture.item(&id).is_none() {
         picture.add(Item::new(id).with(outline).floating());
     }

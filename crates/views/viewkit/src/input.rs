@@ -118,8 +118,6 @@ pub struct Subject {
     pub selection: Option<String>,
     /// The record whose card is open.
     pub path: Option<Path>,
-    /// The ids that a lesson step points at, such as `broker:2`.
-    pub pointed: Vec<String>,
     /// The item names that a step's text or a figure's notes mention. They are folded last.
     pub named: Vec<String>,
     /// For a view that follows the playhead: the sequence number of the queue entry that stays at the top, for as long

@@ -1,9 +1,10 @@
 //! Links replay the run that was saved, survive renumbered queue entries, and say so when they cannot be exact.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use course::link::{ENGINE_VERSION, Replay, Within, decode, encode, find_act, replay, scenario_hash};
+use course::link::{ENGINE_VERSION, Placing, Replay, Within, decode, encode, find_act, replay, scenario_hash};
 use course::{Lesson, LinkScenario, LinkWriter, Shared};
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Moment, Scenario, Time, Timeline};
@@ -306,9 +307,32 @@ fn a_setting_or_an_act_that_does_not_fit_is_named() {
         let error = replay(&shared, &scenario_of(&shared)).expect_err(name);
         assert!(error.to_string().contains(&format!("setting \"{name}\"")), "{error}");
     }
-    let lesson = Lesson::from_toml(&read("../../static/lessons/grow-the-topic.toml")).expect("a lesson");
-    assert_eq!(find_act(&lesson, &lesson.acts[1].id), Ok(1));
-    assert!(find_act(&lesson, "renamed").is_err_and(|error| error.message.contains("no act \"renamed\"")));
+}
+
+#[test]
+fn a_link_opens_an_act_only_if_that_still_has_its_scenario() {
+    let lesson = Lesson::from_toml(&read("../../static/lessons/zombie-fencing.toml")).expect("a lesson");
+    let found = |act: Option<&str>, scenario: &str| {
+        let shared = Shared { act: act.map(str::to_owned), ..Shared::new(LinkScenario::Name(scenario.to_owned())) };
+        find_act(&lesson, &shared)
+    };
+    assert_eq!(found(Some("window"), "zombie-fencing"), Some(2));
+    assert_eq!(found(None, "zombie-fencing"), Some(1));
+    assert_eq!(found(Some("wakes"), "zombie-fencing"), None);
+    assert_eq!(found(Some("window"), "grow-the-topic"), None);
+}
+
+#[test]
+fn the_run_of_every_removed_act_and_step_still_opens() {
+    let links: BTreeMap<String, String> =
+        serde_json::from_str(&read("../../static/lessons/removed-acts.json")).expect("JSON");
+    assert_eq!(links.len(), 55 + 206);
+    for (place, link) in links {
+        let shared = decode(&link).expect(&place);
+        let placing = Placing::new(shared.clone(), &scenario_of(&shared)).expect(&place);
+        let notices = placing.replay().notices;
+        assert!(notices.iter().all(|notice| !notice.contains("has changed since")), "{place}: {notices:?}");
+    }
 }
 
 /// If this fails, links that people have saved now replay differently or report a changed scenario. After an intended

@@ -131,7 +131,7 @@ fn lesson_entries(slug: &str, card: &Value) -> Vec<Entry> {
     let about = [summary, keywords, &lesson.intro, &lesson.takeaway, &lesson.fine_print];
     let mut entries = vec![entry(Target::Lesson(slug.to_owned()), &lesson.title, &lesson.question, &about)];
     let mut played = play(&lesson);
-    for step in lesson.acts.iter().filter(|act| act.later.is_none()).flat_map(|act| &act.steps) {
+    for step in lesson.acts.iter().flat_map(|act| &act.steps) {
         let Played { heading, errors } =
             played.remove(&step.id).unwrap_or_else(|| panic!("{slug}: {} is not reached", step.id));
         let target = Target::Step(slug.to_owned(), step.id.clone());
@@ -143,7 +143,7 @@ fn lesson_entries(slug: &str, card: &Value) -> Vec<Entry> {
 
 fn step_texts<'a>(lesson: &'a Lesson, step: &'a Step) -> Vec<&'a str> {
     let mut texts = vec![&step.watch, &step.caption];
-    texts.extend(step.aliases.iter().chain(step.callout.iter().map(|callout| &callout.text)));
+    texts.extend(step.callout.iter().map(|callout| &callout.text));
     if let Some(goal) = &step.goal {
         texts.extend([&goal.task, &goal.text, &goal.hint]);
         texts.extend(goal.mistakes.iter().map(|mistake| &mistake.reply));
@@ -169,7 +169,7 @@ fn play(lesson: &Rc<Lesson>) -> BTreeMap<String, Played> {
         lesson.scenarios().into_iter().map(|name| (name.to_owned(), scenario(name).expect("a valid scenario")));
     let opening = Opening::new(Rc::clone(lesson), scenarios.collect());
     let (mut steps, mut seen) = (BTreeMap::<String, Played>::new(), BTreeSet::new());
-    for act in lesson.acts.iter().filter(|act| act.later.is_none()) {
+    for act in &lesson.acts {
         let opening = Opening { act: Some(act.id.clone()), only_act: true, ..opening.clone() };
         let (mut runner, mut player) = LessonRunner::open(opening).expect("the act opens");
         // Reading old events simulates them again, so that is done only where the run may have restarted.

@@ -123,7 +123,7 @@ fn the_lesson_list_matches_the_course() {
     let mut list = String::new();
     for group in &index.groups {
         list += &format!("\n## {}\n\n", group.title);
-        for lesson in group.lessons.iter().filter(|lesson| !lesson.later) {
+        for lesson in &group.lessons {
             let (title, slug) = (&lesson.title, &lesson.slug);
             let name =
                 if lesson.has_file() { format!("[{title}](../../static/lessons/{slug}.toml)") } else { title.clone() };

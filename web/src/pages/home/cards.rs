@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-pub use course::lesson::Completion;
+pub use course::progress::Completion;
 use course::{Index, IndexEntry, Lesson, Progress};
 use player::Preview;
 use serde::Deserialize;
@@ -27,7 +27,6 @@ pub struct Card {
 pub struct Chapter {
     /// Without its number.
     pub title: String,
-    /// Those that have a page.
     pub lessons: Vec<(IndexEntry, Card)>,
 }
 
@@ -41,8 +40,7 @@ pub async fn chapters() -> Result<Vec<Chapter>, String> {
     let mut cards: BTreeMap<String, Card> =
         serde_json::from_str(&text).map_err(|error| format!("lessons/cards.json cannot be read: {error}"))?;
     let chapters = index.groups.into_iter().map(|group| {
-        let built = group.lessons.into_iter().filter(|entry| !entry.later);
-        let lessons = built.map(|entry| (cards.remove(&entry.slug).unwrap_or_default(), entry));
+        let lessons = group.lessons.into_iter().map(|entry| (cards.remove(&entry.slug).unwrap_or_default(), entry));
         Chapter { title: group.title, lessons: lessons.map(|(card, entry)| (entry, card)).collect() }
     });
     Ok(chapters.collect())
@@ -56,10 +54,8 @@ pub async fn previews() -> BTreeMap<String, Preview> {
 
 /// The completion of each lesson that the user has started. Only those lessons' files are loaded.
 pub async fn completions(chapters: &[Chapter]) -> BTreeMap<String, Completion> {
-    let progress = progress::load();
-    let text = data::load("lessons/released-paths.json").await;
-    let released: BTreeMap<String, Vec<Vec<String>>> =
-        text.ok().and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default();
+    let mut progress = progress::load();
+    let former_lessons = progress::former_lessons().await;
     let mut completions = BTreeMap::new();
     for (entry, _) in chapters.iter().flat_map(|chapter| &chapter.lessons) {
         if entry.incident.as_ref().is_some_and(|id| progress.is_complete(Progress::PRACTICE, id)) {
@@ -72,8 +68,10 @@ pub async fn completions(chapters: &[Chapter]) -> BTreeMap<String, Completion> {
         let text = data::load(&format!("lessons/{}.toml", entry.slug)).await;
         // The lesson's own page reports a file that cannot be read.
         let Some(lesson) = text.ok().and_then(|text| Lesson::from_toml(&text).ok()) else { continue };
-        let completion = progress.completion(&lesson, released.get(&entry.slug).map_or(&[], Vec::as_slice));
-        completions.insert(entry.slug.clone(), completion);
+        if let Some(former) = former_lessons.get(&entry.slug) {
+            former.migrate(&mut progress, &lesson);
+        }
+        completions.insert(entry.slug.clone(), progress.completion(&lesson));
     }
     completions
 }

@@ -106,5 +106,5 @@ pub fn act_counter(lesson: &LessonHandle) -> Html {
 }
 
 fn is_finished(runner: &LessonRunner, act: &Act) -> bool {
-    act.steps.iter().all(|step| step.later.is_some() || runner.progress().has_done(&runner.lesson().slug, step))
+    act.steps.iter().all(|step| runner.progress().is_complete(&runner.lesson().slug, &step.id))
 }

@@ -9,6 +9,7 @@ use player::Opening;
 use ui::lesson::handle::LessonHandle;
 use ui::lesson::progress;
 use ui::loading::opening::{self, Opened};
+use ui::loading::parsers::load_parsers;
 use views::View;
 
 use super::LessonProps;
@@ -21,6 +22,16 @@ pub struct Loaded {
     pub index: Rc<Index>,
     /// How what is shown may differ from what a link saved.
     pub notices: Vec<String>,
+}
+
+/// The link that the page would resume, if the lesson no longer has its act.
+pub async fn link_to_removed_act(props: &LessonProps) -> Option<String> {
+    let stored = Stored::load(&props.slug);
+    let link = stored.as_ref().and_then(Stored::link_for_here).or(props.link.as_deref())?;
+    // `load` reports a link that cannot be read.
+    let shared = (load_parsers().await.ok()?.decode_link)(link).ok()?;
+    let opened = opening::named_in(&shared).await.ok()?;
+    opened.lesson.is_none().then(|| link.to_owned())
 }
 
 /// Opens the lesson with the progress and the moves that the browser has stored.
@@ -53,7 +64,7 @@ async fn open(props: &LessonProps, stored: Option<&Stored>) -> Result<Loaded, In
         scenarios.insert(name.to_owned(), opening::scenario(name).await?.scenario);
     }
     let mut start = Opening::new(lesson, scenarios);
-    progress::restore(&mut start);
+    progress::restore(&mut start).await;
     match stored.map(|stored| stored.journal.as_str()) {
         None | Some("") => {}
         Some(journal) if own_link.is_some() => start.resume(journal)?,
@@ -79,17 +90,11 @@ fn view(id: &str) -> Result<View, InputError> {
     })
 }
 
-/// Starts where a link was saved. The link still opens if its step or view is gone, with a notice that says so.
+/// Starts where a link was saved. The link still opens if its view is gone, with a notice that says so.
 fn resume(start: &mut Opening, opened: Opened) -> Vec<String> {
     let act = opened.act().cloned().unwrap_or_default();
     let mut notices = opened.notices;
-    if let Some(id) = opened.step {
-        if act.steps.iter().any(|step| step.ids().any(|known| *known == id)) {
-            start.step = Some(id);
-        } else {
-            notices.push(format!("This part of the lesson has no step \"{id}\", so another step is shown."));
-        }
-    }
+    start.step = opened.step;
     if let Some(id) = opened.view {
         start.view = View::from_id(&id);
         notices

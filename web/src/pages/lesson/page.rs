@@ -76,7 +76,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
             <section class="lesson-stage figure-card" aria-label={lesson.read(|runner, _| figure_label(runner.scenario()))} data-view={state.view.id()}>
                 <div class="figure-bar"><ViewTabs session={session.clone()} {offered} /><Legend session={session.clone()} /></div>
                 <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
-                    strip={lesson.read(|runner, _| runner.has_hash_strip())} label={title.clone()} />
+                    label={title.clone()} />
                 <TimeBar session={session.clone()} page_keys=true present=true {on_toggle_play} />
                 <Drawer lesson={lesson.clone()} state={drawer} />
             </section>
@@ -132,7 +132,6 @@ pub(crate) fn crumb(index: &Index, slug: &str) -> String {
         return format!("20-minute tour · Lesson {} of {}", stop + 1, TOUR.len());
     }
     let Some((group, _)) = index.listed().find(|(_, entry)| entry.slug == slug) else { return "Course".to_owned() };
-    let built: Vec<_> = group.lessons.iter().filter(|entry| !entry.later).collect();
-    let number = built.iter().take_while(|entry| entry.slug != slug).count() + 1;
-    format!("{} · Lesson\u{a0}{number}\u{a0}of\u{a0}{}", group.title, built.len())
+    let number = group.lessons.iter().take_while(|entry| entry.slug != slug).count() + 1;
+    format!("{} · Lesson\u{a0}{number}\u{a0}of\u{a0}{}", group.title, group.lessons.len())
 }

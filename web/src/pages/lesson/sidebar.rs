@@ -127,9 +127,9 @@ fn outline(lesson: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>)
     let Lesson { slug, acts, predictions, .. } = &**runner.lesson();
     let acts = || acts.iter().filter(|act| act.is_listed());
     let steps = || acts().flat_map(|act| &act.steps);
-    let completed = steps().filter(|step| runner.progress().has_done(slug, step)).count();
+    let completed = steps().filter(|step| runner.progress().is_complete(slug, &step.id)).count();
     let (goals, stored) = (steps().filter(|step| step.goal.is_some()).count(), progress::goals());
-    let met = steps().filter(|step| !runner.lesson().is_own && stored.has_done(slug, step)).count();
+    let met = steps().filter(|step| !runner.lesson().is_own && stored.is_complete(slug, &step.id)).count();
     let made: Vec<_> = predictions.iter().filter(|one| runner.verdicts().of(slug, &one.id).is_some()).collect();
     html! {
         <>

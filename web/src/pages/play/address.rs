@@ -102,7 +102,5 @@ pub async fn open_stored(playground: &Playground, link: &str) -> Result<(), Inpu
 async fn open_link(playground: &Playground, link: &str, provenance: Provenance) -> Result<(), InputError> {
     let shared = course::link::decode(link)?;
     let opened = opening::named_in(&shared).await?;
-    // A lesson's link names its scenario through the lesson.
-    let scenario = if shared.lesson.is_some() { opened.named } else { shared.scenario.clone() };
-    playground.open_link(course::Shared { scenario, ..shared }, &opened.scenario, provenance)
+    playground.open_link(shared, &opened.scenario, provenance, opened.notices)
 }

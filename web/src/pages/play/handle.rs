@@ -368,8 +368,9 @@ impl Playground {
         shared: course::Shared,
         scenario: &Scenario,
         provenance: Provenance,
+        notices: Vec<String>,
     ) -> Result<(), InputError> {
-        self.update(|bench, player| bench.open_link_as(player, shared, scenario, provenance))?;
+        self.update(|bench, player| bench.open_link_as(player, shared, scenario, provenance, notices))?;
         self.count_opening();
         Ok(())
     }

@@ -1,13 +1,12 @@
 //! The options of an embedded lesson, link or view, which become the widget's attributes.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::Index;
 use embedding::choices::{self, Choices, LOCKS, Offered, PANELS};
 use engine::InputError;
-use player::{Opening, Sandbox};
+use player::Sandbox;
 use ui::controls::{Choice, Segments, Select, TextField};
 use ui::figure::export::Attributes;
 use ui::loading::shipped;
@@ -22,8 +21,7 @@ use super::Embedded;
 /// Information about the selected content, which determines the options in the form.
 struct Content {
     controls: Rc<[Offered]>,
-    /// The lesson and its scenarios, if the content is a lesson.
-    start: Option<Opening>,
+    lesson: Option<Rc<course::Lesson>>,
 }
 
 /// The loaded content or an error message. It is `None` during loading.
@@ -63,12 +61,12 @@ impl Options {
 
     /// The lesson's title. Empty for other content.
     pub fn title(&self) -> String {
-        self.start().map(|start| start.lesson.title.clone()).unwrap_or_default()
+        self.lesson().map(|lesson| lesson.title.clone()).unwrap_or_default()
     }
 
     /// Whether the chosen part of a lesson has a question or a goal.
     pub fn is_graded(&self) -> bool {
-        let Some(Opening { lesson, .. }) = self.start() else { return false };
+        let Some(lesson) = self.lesson() else { return false };
         let written = self.written();
         let acts = lesson.acts.iter().filter(|act| written.act().is_empty() || written.act() == act.id);
         acts.flat_map(|act| &act.steps).any(|step| step.ask.is_some() || step.question.is_some() || step.goal.is_some())
@@ -132,15 +130,15 @@ impl Options {
         current
     }
 
-    fn start(&self) -> Option<&Opening> {
-        self.offer.as_ref()?.as_ref().ok()?.start.as_ref()
+    fn lesson(&self) -> Option<&course::Lesson> {
+        self.offer.as_ref()?.as_ref().ok()?.lesson.as_deref()
     }
 
     /// Returns the options for the preview and the embed code. For a lesson, they state which section (act) to show.
     fn written(&self) -> Choices {
         let mut written = self.current();
-        if let Some(start) = self.start() {
-            written.name_act(start);
+        if let Some(lesson) = self.lesson() {
+            written.name_act(lesson);
         }
         written
     }
@@ -189,15 +187,11 @@ fn use_offer(slug: &str) -> Offer {
 
 async fn content(slug: &str) -> Result<Content, InputError> {
     if slug.is_empty() || Sandbox::of_view(slug).is_some() {
-        return Ok(Content { controls: choices::offered_without_lesson(slug).into(), start: None });
+        return Ok(Content { controls: choices::offered_without_lesson(slug).into(), lesson: None });
     }
     let lesson = shipped::lesson(slug).await?;
-    let mut scenarios = BTreeMap::new();
-    for name in lesson.scenarios() {
-        scenarios.insert(name.to_owned(), shipped::scenario(name).await?);
-    }
     let controls = choices::offered(&lesson.controls).into();
-    Ok(Content { controls, start: Some(Opening::new(Rc::new(lesson), scenarios)) })
+    Ok(Content { controls, lesson: Some(Rc::new(lesson)) })
 }
 
 #[derive(PartialEq, Properties)]
@@ -228,7 +222,7 @@ fn ContentPicker(ContentPickerProps { selected, onselect }: &ContentPickerProps)
 }
 
 fn acts(options: &Options) -> Html {
-    let Some(Opening { lesson, .. }) = options.start() else { return Html::default() };
+    let Some(lesson) = options.lesson() else { return Html::default() };
     let has_several = lesson.acts.iter().filter(|act| !act.deeper).count() > 1;
     let whole = has_several.then(|| Choice::new("", "The whole lesson"));
     let acts = lesson.acts.iter().map(|act| Choice::new(act.id.clone(), act.title.clone()));

@@ -19,15 +19,14 @@ use yew::{Html, html};
 
 pub(crate) static PANELS: Panels = Panels {
     differences: |session| html! { <Differences session={session.clone()} /> },
-    strip: |session| html! { <HashStrip session={session.clone()} /> },
     lesson_panel,
     named: named_panels,
 };
 
-/// The panel that a lesson opens; `None` for a name that stands for a view.
-fn lesson_panel(panel: Panel, session: &Session, settings: &Settings) -> Option<Html> {
+/// The panel that a lesson opens.
+fn lesson_panel(panel: Panel, session: &Session, settings: &Settings) -> Html {
     let session = session.clone();
-    Some(match panel {
+    match panel {
         Panel::HashSteps => html! { <HashSteps {session} /> },
         Panel::SignRules => html! { <SignRules {session} /> },
         Panel::KeyBytes => html! { <KeyBytes {session} /> },
@@ -35,14 +34,12 @@ fn lesson_panel(panel: Panel, session: &Session, settings: &Settings) -> Option<
         Panel::Terminal => lazy(Part::Console, move || html! { <Terminal session={session.clone()} /> }),
         Panel::Counter => html! { <Counter {session} /> },
         Panel::AssignorBench => lazy(Part::Tools, || (super::tools().assignor_bench)()),
-        _ => return None,
-    })
+    }
 }
 
 /// The panels with these names, one below the other.
 fn named_panels(session: &Session, settings: &Settings, named: &[String], generation: u32) -> Html {
-    let of_lessons =
-        Panel::ALL.into_iter().filter_map(|panel| Some((panel.name(), lesson_panel(panel, session, settings)?)));
+    let of_lessons = Panel::ALL.into_iter().map(|panel| (panel.name(), lesson_panel(panel, session, settings)));
     let strip = [("strip", html! { <HashStrip session={session.clone()} /> })];
     let last = [
         ("code", html! { <Code session={session.clone()} /> }),

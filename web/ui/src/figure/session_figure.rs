@@ -31,9 +31,6 @@ pub struct FigureProps {
     /// The name of the items to draw a ring around.
     #[prop_or_default]
     pub highlight: Option<AttrValue>,
-    /// Whether the cluster view has the hash strip below it, which older lesson files refer to.
-    #[prop_or_default]
-    pub strip: bool,
     /// Whether the headline may have its "Why?" button, and a record its card.
     #[prop_or(true)]
     pub offers_why: bool,
@@ -59,14 +56,11 @@ pub fn Figure(props: &FigureProps) -> Html {
         let listener = node.get().filter(|_| *is_board).map(|node| hold_page_under_tiles(&node));
         move || drop(listener)
     });
-    let panel = |is_wanted: bool, render: fn(&Session) -> Html| {
+    let shows_differences = view == View::Cluster && sides > 1 && session.read(|it| it.subject().titles.is_empty());
+    let above = shows_differences.then(|| {
         let session = session.clone();
-        (is_wanted && view == View::Cluster).then(|| lazy(Part::Panels, move || render(&session)))
-    };
-    let above = panel(sides > 1 && session.read(|player| player.subject().titles.is_empty()), |session| {
-        (tables::panels().differences)(session)
+        lazy(Part::Panels, move || (tables::panels().differences)(&session))
     });
-    let below = panel(props.strip, |session| (tables::panels().strip)(session));
     session.set_offers_why(props.offers_why);
     let explained = use_state_eq(|| None::<AttrValue>);
     let is_following = use_selector(session, Rate::Always, |session| session.read(|it| it.followed().is_some()));
@@ -116,7 +110,6 @@ pub fn Figure(props: &FigureProps) -> Html {
             <Previous session={session.clone()} />
             if let Some(above) = above { <div class="figure-panel">{ above }</div> }
             { picture }
-            if let Some(below) = below { <div class="figure-panel">{ below }</div> }
             if let Some(why) = why { { why } }
         </div>
     }

@@ -26,8 +26,6 @@ const MAIN_TABS: [(View, &str); 5] = [
 pub enum Offered {
     /// The playground's five, and all others under "More".
     All,
-    /// These, and no others are offered.
-    Only(Rc<[View]>),
     /// These, and the others that suit the scenario are listed under "More views".
     First(Rc<[View]>),
 }
@@ -55,9 +53,9 @@ pub fn ViewTabs(props: &ViewTabsProps) -> Html {
             more = View::ALL.into();
             &main_views
         }
-        Offered::Only(views) | Offered::First(views) => views,
+        Offered::First(views) => views,
     };
-    more.retain(|view| !tabs.contains(view) && (*view == current || !matches!(props.offered, Offered::Only(_))));
+    more.retain(|view| !tabs.contains(view));
     let (session, first) = (props.session.clone(), tabs.first().copied().unwrap_or(current));
     let on_view = Callback::from(move |view| {
         // A card's link has focused another view on one thing, and the overview is the way back to all of them.

@@ -70,7 +70,7 @@ pub fn Drawer(props: &DrawerProps) -> Html {
 
 fn own_panel(lesson: &LessonHandle, panel: Panel, settings: &Settings) -> Html {
     let content = (tables::panels().lesson_panel)(panel, lesson.session(), settings);
-    panel_frame(Tab::Panel(panel), content.unwrap_or_default())
+    panel_frame(Tab::Panel(panel), content)
 }
 
 fn usual_panel(lesson: &LessonHandle, tab: Tab) -> Html {

@@ -3,10 +3,13 @@
 //! A page writes only what it has added, because another tab may have changed the rest, in the same lesson too.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 use course::Progress;
+use course::progress::FormerLesson;
 use player::{LessonRunner, Opening, Verdicts};
 
+use crate::loading::data;
 use crate::store::{self, Refused};
 use crate::unsaved::{self, Work};
 
@@ -30,9 +33,24 @@ pub fn exists() -> bool {
     store::get(PROGRESS).is_some()
 }
 
+/// What stored progress may hold that the lessons no longer have, by slug. It is empty if the file cannot be read.
+pub async fn former_lessons() -> BTreeMap<String, FormerLesson> {
+    let text = data::load("lessons/former.json").await;
+    text.ok().and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
+}
+
 /// Gives a lesson that is about to open the stored progress and results.
-pub fn restore(opening: &mut Opening) {
-    (opening.progress, opening.verdicts) = (load(), Verdicts::from_json(&text(VERDICTS)));
+pub async fn restore(opening: &mut Opening) {
+    let slug = &opening.lesson.slug;
+    let is_started = load().lessons.contains_key(slug) || Verdicts::from_json(&text(VERDICTS)).has_lesson(slug);
+    let former = if is_started { former_lessons().await.remove(slug) } else { None };
+    let former = former.unwrap_or_default();
+
+    // Another page may have saved during the download, so the storage is read again.
+    opening.progress = load();
+    opening.verdicts = Verdicts::from_json(&text(VERDICTS));
+    former.migrate(&mut opening.progress, &opening.lesson);
+    opening.former_questions = former.questions;
     SAVED.set((opening.progress.clone(), opening.verdicts.clone()));
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use course::progress::FormerQuestion;
 use course::{Answer, Form};
 use messages::tr;
 use player::LessonRunner;
@@ -109,6 +110,19 @@ pub fn verdict(runner: &LessonRunner, id: &str) -> Html {
             <summary>{ sentence }</summary>
             { prose(&prediction.question) }
             { prose(&prediction.after) }
+        </details>
+    }
+}
+
+/// The stored result of a question that is no longer asked.
+pub fn former_verdict(runner: &LessonRunner, question: &FormerQuestion) -> Html {
+    let slug = &runner.lesson().slug;
+    let given = runner.progress().answered(slug, &question.id);
+    let (is_right, sentence) = outcome(given, runner.verdicts().of(slug, &question.id));
+    html! {
+        <details key={question.id.as_str()} class={if is_right { "verdict right" } else { "verdict" }}>
+            <summary>{ sentence }</summary>
+            <p>{ &question.text }</p>
         </details>
     }
 }

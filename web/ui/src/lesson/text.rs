@@ -7,7 +7,7 @@ use yew::{AttrValue, Callback, Html, classes, html};
 use super::caption::{Caption, caption};
 use super::goal;
 use super::handle::{LessonHandle, Move};
-use super::question::verdict;
+use super::question::{former_verdict, verdict};
 
 /// Says that going on has undone the learner's changes.
 pub fn return_note(page: &Page) -> Html {
@@ -52,7 +52,6 @@ fn result(
     author: Option<&AttrValue>,
 ) -> Html {
     let is_met = page.goal.as_ref().is_some_and(|goal| goal.state == GoalState::Met);
-    let verdicts = page.verdict.iter().chain(&page.earlier_verdicts);
     html! {
         <div class={classes!("step-result", page.has_diverged.then_some("diverged"))}>
             if page.has_diverged {
@@ -63,7 +62,8 @@ fn result(
                 </p>
             }
             if !page.heading.is_empty() { <h2 lang={author.cloned()}>{ &page.heading }</h2> }
-            <>{ for verdicts.map(|id| lesson.read(|runner, _| verdict(runner, id))) }</>
+            <>{ for page.verdict.iter().map(|id| lesson.read(|runner, _| verdict(runner, id))) }</>
+            <>{ for page.former_questions.iter().map(|asked| lesson.read(|runner, _| former_verdict(runner, asked))) }</>
             <Caption text={page.text.clone()} template={page.template.clone()} tones={page.tones.clone()} {onhighlight} />
         </div>
     }

@@ -125,38 +125,51 @@ pub async fn scenario(name: &str) -> Result<Opened, InputError> {
 /// What a share link names, with its commands and playhead placed.
 ///
 /// # Errors
-/// The link is damaged, or its lesson, act, scenario or one of its settings does not exist or does not fit.
+/// The link is damaged, or its lesson, its scenario or one of its settings does not exist or does not fit.
 pub async fn shared(link: &str) -> Result<Opened, InputError> {
     let parsers = load_parsers().await?;
     let shared = (parsers.decode_link)(link)?;
     let opened = named_in(&shared).await?;
     let replay = (parsers.replay_link)(&shared, &opened.scenario)?;
+    let mut notices = [opened.notices.clone(), replay.notices].concat();
+    let mut step = shared.step;
+    let is_gone = |id: &mut String| opened.act().is_some_and(|act| act.steps.iter().all(|step| step.id != *id));
+    if let Some(id) = step.take_if(is_gone) {
+        notices.push(format!("This part of the lesson has no step \"{id}\", so another step is shown."));
+    }
     Ok(Opened {
         settings: Settings { compare: replay.compare, ..shared.settings },
         commands: replay.commands,
         moment: replay.moment,
-        notices: replay.notices,
+        notices,
         view: shared.view,
         focus: shared.focus,
-        step: shared.step,
+        step,
         placed_on: Some(Rc::new(replay.scenario)),
         ..opened
     })
 }
 
-/// The lesson, act and scenario that a link names, without its settings and commands.
+/// The lesson, act and scenario that a link names, without its settings and commands. If the lesson no longer has the
+/// act, it is the link's scenario alone, with a notice.
 ///
 /// # Errors
-/// One of them does not exist.
+/// The lesson or the scenario does not exist.
 pub async fn named_in(shared: &Shared) -> Result<Opened, InputError> {
-    let opened = match (&shared.lesson, &shared.scenario) {
-        (Some(slug), _) => lesson(slug).await?,
-        (None, LinkScenario::Name(name)) => scenario(name).await?,
-        (None, LinkScenario::Full(full)) => full_scenario(full),
+    let mut notices = Vec::new();
+    if let Some(slug) = &shared.lesson {
+        let lesson = Rc::new(shipped::lesson(slug).await?);
+        if let Some(place) = course::link::find_act(&lesson, shared) {
+            return act(lesson, place).await;
+        }
+        let title = lesson.title.replace('`', "");
+        notices.push(format!("This part of the lesson \"{title}\" was removed, so its run opens without the text."));
+    }
+    let opened = match &shared.scenario {
+        LinkScenario::Name(name) => scenario(name).await?,
+        LinkScenario::Full(full) => full_scenario(full),
     };
-    let (Some(wanted), Some(lesson)) = (&shared.act, opened.lesson.clone()) else { return Ok(opened) };
-    let place = course::link::find_act(&lesson, wanted)?;
-    act(lesson, place).await
+    Ok(Opened { notices, ..opened })
 }
 
 /// A scenario that has no file.

@@ -36,10 +36,9 @@ pub fn HashStrip(props: &StripProps) -> Html {
         let is_open = is_open.clone();
         Callback::from(move |_| is_open.set(!*is_open))
     };
-    let is_pointed_at = session.read(|player| player.subject().pointed.iter().any(|id| id == "strip"));
     let opened = lasts.iter().flatten().find_map(|(_, last)| known_key(last)).filter(|_| *is_open);
     html! {
-        <div class={if is_pointed_at { "strip pointed" } else { "strip" }} part="strip">
+        <div class="strip" part="strip">
             <div class="strip-rows" role="group" aria-label="How the last record got its partition" tabindex="0">{ for rows }</div>
             <button class="button quiet strip-more" aria-expanded={if *is_open { "true" } else { "false" }} onclick={toggle}>
                 { if *is_open { "Close" } else { "Other clients" } }

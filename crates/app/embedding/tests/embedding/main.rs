@@ -1,9 +1,9 @@
 //! Tests of a widget's attributes and the figure editor's draft.
 
+mod built_in_lessons;
 mod custom_lessons;
 mod editor_checks;
 mod editor_draft;
 mod readers_copies;
-mod released_lessons;
 mod released_scenarios;
 mod stored_drafts;

@@ -1,46 +1,31 @@
-//! Tests that released scenarios and acts (parts of lessons) do not change, because teachers' pages describe them.
+//! Tests that released scenarios do not change, because a link holds only the name of a built-in scenario.
 
-use std::collections::BTreeMap;
-
-use course::link::scenario_hash;
-use course::{Lesson, Settings};
+use course::link::{decode, encode, scenario_hash};
+use course::{LinkScenario, Settings, Shared};
 use engine::Scenario;
 
 fn read(path: &str) -> Option<String> {
     std::fs::read_to_string(format!("{}/../../../{path}", env!("CARGO_MANIFEST_DIR"))).ok()
 }
 
-/// A cache of the parsed built-in files. The value is `None` if a file is missing or invalid.
-#[derive(Default)]
-struct Shipped {
-    lessons: BTreeMap<String, Option<Lesson>>,
-    scenarios: BTreeMap<String, Option<Scenario>>,
+/// The scenario that a link with this name opens.
+fn linked(name: &str) -> Option<Scenario> {
+    let link = encode(&Shared::new(LinkScenario::Name(name.to_owned())));
+    match decode(&link).ok()?.scenario {
+        LinkScenario::Full(archived) => Some(*archived),
+        LinkScenario::Name(name) => course::scenario_from_text(&read(&format!("static/scenarios/{name}.toml"))?).ok(),
+    }
 }
 
-impl Shipped {
-    /// Returns the checksum of an act or a scenario, or `None` if it no longer exists. `subject` has the form `act
-    /// LESSON ACT SCENARIO` or `scenario NAME [SETTING=VALUE]`.
-    fn checksum(&mut self, subject: &str) -> Option<String> {
-        let mut settings = Settings::default();
-        let name = match subject.splitn(3, ' ').collect::<Vec<_>>()[..] {
-            ["act", slug, rest] => {
-                let (id, name) = rest.split_once(' ')?;
-                let parse = || Lesson::from_toml(&read(&format!("static/lessons/{slug}.toml"))?).ok();
-                let lesson = self.lessons.entry(slug.to_owned()).or_insert_with(parse).as_ref()?;
-                settings = lesson.act(id).filter(|act| act.scenario == name)?.settings.clone();
-                name
-            }
-            ["scenario", name, choice] => {
-                let (setting, value) = choice.split_once('=')?;
-                settings.set(setting, value).ok()?;
-                name
-            }
-            ["scenario", name] => name,
-            _ => panic!("`{subject}` is neither an act nor a scenario"),
-        };
-        let parse = || course::scenario_from_text(&read(&format!("static/scenarios/{name}.toml"))?).ok();
-        checksum(self.scenarios.entry(name.to_owned()).or_insert_with(parse).as_ref()?, &settings)
+/// Returns the checksum of `scenario NAME [SETTING=VALUE]`, or `None` if that no longer exists.
+fn checksum_of(subject: &str) -> Option<String> {
+    let named = subject.strip_prefix("scenario ").expect(subject);
+    let (name, choice) = named.split_once(' ').unwrap_or((named, ""));
+    let mut settings = Settings::default();
+    if let Some((setting, value)) = choice.split_once('=') {
+        settings.set(setting, value).ok()?;
     }
+    checksum(&linked(name)?, &settings)
 }
 
 /// Returns the checksums of the compared scenarios, joined by `+`.
@@ -50,12 +35,12 @@ fn checksum(scenario: &Scenario, settings: &Settings) -> Option<String> {
 }
 
 #[test]
-fn no_released_act_or_scenario_has_changed() {
-    let (pins, mut shipped) = (read("tests/released/pinned.txt").unwrap(), Shipped::default());
+fn no_released_scenario_has_changed() {
+    let pins = read("tests/released/pinned.txt").unwrap();
     let mut changes = Vec::new();
     for line in pins.lines().filter(|line| !line.starts_with('#')) {
         let (pinned, subject) = line.split_once(' ').expect(line);
-        match shipped.checksum(subject) {
+        match checksum_of(subject) {
             Some(now) if now == pinned => {}
             Some(now) => changes.push(format!("{subject} has the checksum {now}, not {pinned}")),
             None => changes.push(format!("{subject} no longer exists")),
@@ -63,7 +48,7 @@ fn no_released_act_or_scenario_has_changed() {
     }
     assert!(
         changes.is_empty(),
-        "A released act or scenario must not change. Restore it, and give the changed one a new id.\n{}",
+        "A released scenario must not change. Restore it, and give the changed one a new id.\n{}",
         changes.join("\n")
     );
 }

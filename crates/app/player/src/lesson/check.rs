@@ -57,9 +57,8 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> Report {
     for error in unmodelled_producers(own).into_iter().chain(ignored_configs(own)) {
         report.add(Severity::Warning, own.locate_in_scenario(error));
     }
-    let acts = opening.lesson.acts.iter().enumerate();
     let mut missing = Vec::new();
-    for (number, act) in acts.filter(|(number, act)| *number == 0 || act.later.is_none()) {
+    for (number, act) in opening.lesson.acts.iter().enumerate() {
         let mut add = |prefix: String, (severity, error): Finding| {
             let path = format!("act[{number}].{prefix}{}", error.path);
             report.add(severity, own.locate(error.at(path)));
@@ -151,7 +150,6 @@ fn play(
             // Check the names and the text against the result.
             findings.extend(focus(step.focus.as_deref(), &runner.stage.opening));
             findings.extend(runner.take_events().into_iter().filter_map(unanswerable));
-            findings.extend(unmatched_text(&step, &runner));
             findings.extend(text::check(&step, &runner, &mut player));
             let picture = player.picture(FORMATS[0].size);
             let claim = picture.and_then(|picture| picture.facts.get(lead::CLAIM).cloned());
@@ -206,18 +204,6 @@ fn unanswerable(event: LessonEvent) -> Option<Finding> {
     let LessonEvent::Predicted { id, verdict: Err(reason), .. } = event else { return None };
     let message = format!("The prediction \"{id}\" has no answer: {reason}");
     Some(finding(Severity::Error, "ask", message, "Check the names and times in its compute field."))
-}
-
-/// Only a warning, because the answer to the step's question may be no or 0 on purpose.
-fn unmatched_text(step: &Step, runner: &LessonRunner) -> Option<Finding> {
-    let opening = &runner.stage.opening;
-    let asked = opening.lesson.prediction(step.ask.as_deref()?)?;
-    let act = asked.act.as_deref().and_then(|id| opening.lesson.act(id)).unwrap_or(runner.act());
-    let settings = if act.id == runner.act().id { &runner.stage.settings } else { &act.settings };
-    let (text, sentence) = asked.unmatched_text(opening.scenarios.get(&act.scenario)?, settings)?;
-    let message = format!("The prediction \"{}\" looks for \"{text}\", which no event of its kind contains.", asked.id);
-    let hint = format!("Correct the text, unless that is intended. The last event of its kind says: {sentence}");
-    Some(finding(Severity::Warning, "ask", message, hint))
 }
 
 /// The sentence of an event that has the kind of the step's `seen` condition, but not its text.

@@ -38,17 +38,13 @@ impl Opening {
         self.find(self.act.as_deref(), self.step.as_deref()).is_ok_and(|place| self.has_run_console(place))
     }
 
-    /// Where it can open with what has loaded.
+    /// Where it opens, if what that needs has loaded.
     pub(super) fn reachable_place(&self) -> Result<Place, InputError> {
         let place = self.find(self.act.as_deref(), self.step.as_deref())?;
-        if !self.lacks_console(place) {
-            return Ok(place);
-        }
-        if !self.may_open_earlier {
+        if self.lacks_console(place) {
             return Err(InputError::new("file.unreachable", "This step needs the terminal, which has not loaded."));
         }
-        let reachable = self.lesson.acts[place.act].steps.iter().take_while(|step| !uses_console(step)).count();
-        Ok(Place { step: reachable.checked_sub(1), ..place })
+        Ok(place)
     }
 
     fn has_run_console(&self, place: Place) -> bool {
@@ -130,9 +126,7 @@ impl LessonRunner {
 }
 
 fn named_views<'a>(act: &'a Act, steps: &'a [Step]) -> impl Iterator<Item = View> {
-    let opened = steps.iter().filter_map(|step| step.action.as_ref()).flat_map(|action| &action.open);
-    let of_panels = act.panels.iter().chain(opened).filter_map(|panel| View::from_id(panel.view()?));
     let of_act = act.view.as_deref().and_then(View::from_id);
     let of_steps = steps.iter().filter_map(|step| view_of(act, step)).filter(move |view| Some(*view) != of_act);
-    of_act.into_iter().chain(of_steps).chain(of_panels)
+    of_act.into_iter().chain(of_steps)
 }

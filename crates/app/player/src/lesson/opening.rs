@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use course::progress::FormerQuestion;
 use course::{Act, Lesson, Progress, Settings, Step, suggest};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario, Time};
@@ -68,12 +69,12 @@ pub struct Opening {
     pub progress: Progress,
     /// The correct answers to those predictions.
     pub verdicts: Verdicts,
+    /// Questions that are no longer asked, but that `progress` or `verdicts` may have a result for.
+    pub former_questions: Vec<FormerQuestion>,
     /// Runs that need not be simulated again.
     pub simulated: Simulated,
     /// Whether command lines can run yet. Until then, a step that has one waits.
     pub has_console: fn() -> bool,
-    /// Without the console, it opens before the first step that needs it, instead of failing.
-    pub may_open_earlier: bool,
     /// Supplies the runs of an exercise in figure text.
     pub director: Option<Rc<dyn Director>>,
     /// The reader's language. Without one, the lesson takes the language that is current when it opens.
@@ -107,9 +108,9 @@ impl Opening {
             is_recalled: false,
             progress: Progress::default(),
             verdicts: Verdicts::default(),
+            former_questions: Vec::new(),
             simulated: Simulated::default(),
             has_console: Interpreter::is_installed,
-            may_open_earlier: false,
             director: None,
             language: None,
         }

@@ -30,7 +30,7 @@ impl Opening {
     pub fn of_own(own: &OwnLesson, shipped: Shipped<'_>) -> Result<Opening, FileError> {
         let mut lesson = Lesson::clone(&own.lesson);
         let mut scenarios = BTreeMap::new();
-        for (number, act) in lesson.acts.iter_mut().enumerate().filter(|(_, act)| act.later.is_none()) {
+        for (number, act) in lesson.acts.iter_mut().enumerate() {
             let locate = |error: InputError| {
                 let path = format!("act[{number}].{}", error.path);
                 own.locate(error.at(path))

@@ -1,6 +1,7 @@
 //! The text and controls that a lesson shows beside its picture.
 //! An act is one part of a lesson. A prediction is a question that asks the learner what the next step will show.
 
+use course::progress::FormerQuestion;
 use std::collections::BTreeMap;
 
 use course::Template;
@@ -54,9 +55,8 @@ pub struct Page {
     pub difference: Option<String>,
     /// The id of the prediction whose answer this step reveals.
     pub verdict: Option<String>,
-    /// The ids of the questions that the learner answered in an earlier version of the lesson, and that are no longer
-    /// asked. This step shows the stored answers.
-    pub earlier_verdicts: Vec<String>,
+    /// The questions that are no longer asked, and whose stored results this step shows.
+    pub former_questions: Vec<FormerQuestion>,
     /// The label of the button that advances the lesson. It is `None` on the last step.
     pub next: Option<String>,
     /// Whether there is a previous step.
@@ -96,7 +96,8 @@ impl LessonRunner {
         // The answer to a prediction is revealed only after its step has played.
         let is_revealed = |id: &str| has_ended && is_settled(&self.stage, id);
         let verdict = self.step().and_then(|step| step.ask.clone()).filter(|id| is_revealed(id));
-        let earlier = self.step().into_iter().flat_map(|step| &step.asked_before);
+        let is_of_step = |question: &&FormerQuestion| self.step().is_some_and(|step| step.id == question.step);
+        let former = self.stage.opening.former_questions.iter().filter(is_of_step);
 
         // A refused action matters more than a placeholder without a value.
         let refusal = self.stage.taken.refused.as_ref().map(ToString::to_string);
@@ -111,7 +112,7 @@ impl LessonRunner {
             watch: is_watching.then(|| self.text.bound.watch.clone()),
             goal: self.goal.as_ref().map(|goal| self.stage.translated(goal.page_at(player))),
             configs: configs(&self.stage, player),
-            earlier_verdicts: earlier.filter(|id| is_revealed(id)).cloned().collect(),
+            former_questions: former.filter(|question| is_revealed(&question.id)).cloned().collect(),
             is_running: player.transport.is_playing_to(self.stop()) || player.is_replaying(),
             question,
             verdict,

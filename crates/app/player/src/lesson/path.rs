@@ -19,8 +19,7 @@ impl<'a> Path<'a> {
     pub fn places(&self) -> Vec<Place> {
         let acts = &self.opening.lesson.acts;
         let is_alone = self.opening.only_act || acts[self.place.act].deeper;
-        let is_on_path =
-            |act: &usize| *act == self.place.act || (!is_alone && !acts[*act].deeper && acts[*act].later.is_none());
+        let is_on_path = |act: &usize| *act == self.place.act || (!is_alone && !acts[*act].deeper);
         let places = |act: usize| {
             let introduction = Some(self.opening.first_place(act)).filter(|place| place.step.is_none());
             introduction.into_iter().chain((0..acts[act].steps.len()).map(move |step| Place { act, step: Some(step) }))

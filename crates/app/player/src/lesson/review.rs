@@ -51,7 +51,7 @@ pub struct ReviewedStep {
 pub fn review(opening: &Opening, size: Size, other_sizes: &[Size]) -> Result<Vec<ReviewedStep>, InputError> {
     let acts = opening.lesson.acts.iter().enumerate();
     let mut steps = Vec::new();
-    for (_, act) in acts.filter(|(index, act)| (*index == 0 || act.deeper) && act.later.is_none()) {
+    for (_, act) in acts.filter(|(index, act)| *index == 0 || act.deeper) {
         let (mut runner, mut player) = LessonRunner::open(Opening { act: Some(act.id.clone()), ..opening.clone() })?;
         steps.extend(watch(&mut runner, &mut player, (size, other_sizes), None));
         while runner.page(&player).next.is_some() {

@@ -281,9 +281,8 @@ impl LessonRunner {
         if self.questions.is_asking && (self.stage.detour.is_active(player) || self.ends_run_with_goal()) {
             self.return_to_lesson(player).await;
         }
-        let act = prediction.act.as_deref().and_then(|act| lesson.act(act)).unwrap_or(self.act());
-        let settings = if act.id == self.act().id { self.stage.settings.clone() } else { act.settings.clone() };
-        let Some(scenario) = self.stage.opening.scenarios.get(&act.scenario).cloned() else { return };
+        let settings = self.stage.settings.clone();
+        let Some(scenario) = self.stage.opening.scenarios.get(&self.act().scenario).cloned() else { return };
         let Opening { verdicts, simulated, .. } = &mut self.stage.opening;
         let verdict = verdicts.compute_once(&lesson.slug, prediction, (&scenario, &settings), simulated).await;
         if let Some(answer) = &answer {

@@ -71,12 +71,6 @@ impl<'a> Script<'a> {
         if let Some(goal) = step.and_then(|step| step.goal.as_ref()) {
             adjustable.extend(goal.switches().map(|(name, _)| name.to_owned()));
         }
-        // The panel was released as a calculator with its own inputs.
-        let opened = act.steps.iter().flat_map(|step| &step.action).flat_map(|action| &action.open);
-        if act.panels.iter().chain(opened).any(|panel| *panel == course::Panel::Sizing) {
-            let inputs = course::Settings::NAMES.iter().filter(|name| name.starts_with("sizing."));
-            adjustable.extend(inputs.map(|name| (*name).to_owned()));
-        }
         let mut moves = act
             .steps
             .iter()
@@ -103,7 +97,6 @@ impl<'a> Script<'a> {
         Subject {
             focus: step.and_then(|step| step.focus.clone()).or_else(|| act.focus.clone()),
             selection: step.and_then(|step| step.select.clone()),
-            pointed: step.map(|step| step.point_at.clone()).unwrap_or_default(),
             named: step.map(named_items).unwrap_or_default(),
             labels: act.labels.clone(),
             board: step.and_then(|step| step.goal.as_ref()?.board.clone()).map(BoardState::new),
@@ -222,11 +215,6 @@ impl LessonRunner {
             }
         }
         views
-    }
-
-    /// Whether the cluster view has the hash strip below it. The course's own acts in that view are not about keys.
-    pub fn has_hash_strip(&self) -> bool {
-        self.lesson().is_own || self.step().is_none() || self.act().view.as_deref() != Some(View::Cluster.id())
     }
 
     /// What the picture should have now.

@@ -51,6 +51,11 @@ impl Verdicts {
         self.0.get(lesson)?.get(prediction)
     }
 
+    /// Whether any prediction of a lesson has been guessed or skipped.
+    pub fn has_lesson(&self, lesson: &str) -> bool {
+        self.0.contains_key(lesson)
+    }
+
     /// Computes the verdict on a scenario under settings. An existing verdict is kept.
     pub(super) async fn compute_once(
         &mut self,
@@ -91,8 +96,7 @@ mod tests {
         let prediction = Prediction {
             id: "keep".to_owned(),
             question: String::new(),
-            act: None,
-            compute: course::predict::Question::KeysThatStay { partitions: 8 },
+            compute: course::predict::Question::KeysThatDisagree { client: "librdkafka".to_owned() },
             commands: Vec::new(),
             after: String::new(),
             follows: None,

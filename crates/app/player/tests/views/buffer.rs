@@ -31,7 +31,7 @@ fn play_next(runner: &mut LessonRunner, player: &mut Player) -> Vec<std::rc::Rc<
 
 #[test]
 fn the_pool_fills_at_the_difference_of_the_rates_until_send_blocks() {
-    let (mut runner, mut player) = at_step("fill-the-buffer", "climb");
+    let (mut runner, mut player) = at_step("staged/fill-the-buffer", "climb");
     assert_eq!(facts(&mut player, ["in", "out", "state", "full_at"]), ["500", "300", "flowing", ""]);
     let levels: Vec<f32> =
         play_next(&mut runner, &mut player).iter().map(|frame| covered(frame, "band:others")).collect();
@@ -52,7 +52,7 @@ fn a_turning_point_is_found_in_the_middle_of_a_long_step() {
 
 #[test]
 fn a_countdown_runs_beside_an_immediate_error() {
-    let (mut runner, mut player) = at_step("blocked-send", "queue-full");
+    let (mut runner, mut player) = at_step("staged/blocked-send", "queue-full");
     for format in FORMATS {
         let picture = player.picture(format.size).expect("the view draws");
         for wanted in ["Java", "Blocked in send()", "librdkafka", "produce() fails at once", "QUEUE_FULL"] {
@@ -87,7 +87,7 @@ fn a_stuck_partition_takes_over_and_starting_its_leader_drains_the_pool() {
 
 #[test]
 fn the_pool_can_be_resized_in_the_picture() {
-    let (mut runner, mut player) = at_step("fill-the-buffer", "full");
+    let (mut runner, mut player) = at_step("staged/fill-the-buffer", "full");
     let picture = player.picture(LAPTOP).expect("the view draws");
     let menu = &picture.item("pool").expect("the pool").menu;
     assert_eq!(menu[1].action, Action::Set("producer.buffer.memory".to_owned(), "4194304".to_owned()));
@@ -107,7 +107,8 @@ fn the_future_is_hidden_while_a_prediction_is_open() {
 
 #[test]
 fn errors_and_countdowns_are_legible_at_any_size() {
-    for (slug, step) in [("blocked-send", "gives-up"), ("one-dead-leader", "expires"), ("fill-the-buffer", "fail-fast")]
+    for (slug, step) in
+        [("staged/blocked-send", "gives-up"), ("one-dead-leader", "expires"), ("staged/fill-the-buffer", "fail-fast")]
     {
         let (_, mut player) = at_step(slug, step);
         for (width, height) in [(300.0, 280.0), (620.0, 280.0), (860.0, 360.0), (1_012.0, 280.0), (1_900.0, 1_000.0)] {
@@ -140,9 +141,9 @@ fn a_broker_with_a_slow_disk_is_marked() {
 
 #[test]
 fn keeping_refused_records_looks_better_than_dropping_them() {
-    let outcome = |step| facts(&mut at_step("blocked-send", step).1, ["outcome.severity", "outcome.claim"]);
+    let outcome = |step| facts(&mut at_step("staged/blocked-send", step).1, ["outcome.severity", "outcome.claim"]);
     assert_eq!(outcome("drop"), ["bad", "dropped"]);
-    assert_eq!(facts(&mut at_step("blocked-send", "drop").1, ["outcome.records"]), ["1020"]);
+    assert_eq!(facts(&mut at_step("staged/blocked-send", "drop").1, ["outcome.records"]), ["1020"]);
     assert_eq!(outcome("retry"), ["good", "nothing-dropped"]);
     assert_eq!(outcome("spill"), ["warning", "order-changed"]);
 }
@@ -150,10 +151,10 @@ fn keeping_refused_records_looks_better_than_dropping_them() {
 #[test]
 fn the_picture_shows_a_stall_compression_a_larger_pool_and_brokers_that_keep_up() {
     for (step, wanted) in [("fail-fast", "Broker 1 is stalled"), ("compress", "lz4"), ("double", "Before: 2 MiB")] {
-        let picture = at_step("fill-the-buffer", step).1.picture(LAPTOP).expect("the view draws");
+        let picture = at_step("staged/fill-the-buffer", step).1.picture(LAPTOP).expect("the view draws");
         assert!(words(&picture).iter().any(|line| line.contains(wanted)), "{wanted} in {:?}", words(&picture));
     }
-    assert_eq!(facts(&mut at_step("fill-the-buffer", "pool").1, ["in", "out"]), ["250", "250"]);
+    assert_eq!(facts(&mut at_step("staged/fill-the-buffer", "pool").1, ["in", "out"]), ["250", "250"]);
 }
 
 #[test]
@@ -182,7 +183,7 @@ fn a_stuck_partition_keeps_its_color_and_its_records_expire_when_the_countdown_e
 
 #[test]
 fn the_fullest_batch_never_shrinks() {
-    let (mut runner, mut player) = at_step("fill-the-buffer", "double");
+    let (mut runner, mut player) = at_step("staged/fill-the-buffer", "double");
     let records = |frame: &std::rc::Rc<Picture>| {
         let label = frame.item("batch")?.label.as_ref()?;
         label.strip_prefix("Fullest batch so far: ")?.split(' ').next()?.parse::<u32>().ok()

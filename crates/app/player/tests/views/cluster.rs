@@ -2,10 +2,9 @@
 
 use std::rc::Rc;
 
-use course::OwnLesson;
 use engine::{Scenario, Time};
 use picture::{Action, Area, Picture, Shape, Size, check};
-use player::{FORMATS, LessonRunner, Opening, Player};
+use player::{FORMATS, Player};
 use views::{SHOWN_RUN, SIZE_MIN, Subject, View};
 
 use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
@@ -218,14 +217,14 @@ fn a_click_selects_what_the_inspector_knows() {
 }
 
 #[test]
-fn what_is_pointed_at_is_not_aggregated() {
+fn what_is_selected_is_not_aggregated() {
     for (partitions, consumers, id) in [(4_000, 1, "partition:orders-2999"), (3, 60, "consumer:c55")] {
         let mut player = cluster(3, |_| None, partitions, consumers);
         assert!(legible(&mut player.clone(), LAPTOP).item(id).is_none());
-        player.set_subject(Subject { pointed: vec![id.to_owned(), "strip".to_owned()], ..Subject::default() });
+        player.set_subject(Subject { selection: Some(id.to_owned()), ..Subject::default() });
         for size in sizes() {
             let picture = legible(&mut player, size);
-            assert!(area(&picture, &format!("pointed:{id}")).holds(area(&picture, id)));
+            assert!(area(&picture, &format!("selected:{id}")).holds(area(&picture, id)));
         }
     }
 }
@@ -254,34 +253,6 @@ fn compared_runs_are_side_by_side_or_behind_a_switch() {
     player.set_view(View::Cluster);
     let smallest = legible(&mut player, SIZE_MIN);
     assert!(smallest.item("broker:64").is_some() && smallest.controls.iter().any(|control| control.id == SHOWN_RUN));
-}
-
-/// `OLD_LESSON=slug,slug` picks other lessons.
-#[test]
-fn what_lessons_of_the_first_release_point_at_gets_a_ring() {
-    let slugs =
-        std::env::var("OLD_LESSON").unwrap_or("key-to-partition,zombie-fencing,eager-rebalance,min-isr".to_owned());
-    let (mut found, mut missing) = (0, Vec::new());
-    for slug in slugs.split(',') {
-        let file = std::fs::read(format!("../../../tests/released/2b72a79/lessons/{slug}.toml")).unwrap();
-        let lesson = OwnLesson::read("old.toml", &file).unwrap().lesson;
-        let scenarios = lesson.scenarios().into_iter().map(|name| (name.to_owned(), scenario(name))).collect();
-        let (mut runner, mut player) = LessonRunner::open(Opening::new(Rc::clone(&lesson), scenarios)).unwrap();
-        for step in lesson.acts.iter().flat_map(|act| &act.steps).filter(|step| !step.point_at.is_empty()) {
-            runner.open_step(&mut player, &step.id).unwrap();
-            player.set_reduced_motion(true);
-            player.set_view(View::Cluster);
-            player.set_subject(Subject { pointed: step.point_at.clone(), ..player.subject().clone() });
-            let picture = legible(&mut player, LAPTOP);
-            for id in step.point_at.iter().filter(|id| *id != "strip") {
-                match picture.items.iter().any(|item| item.id.ends_with(&format!("pointed:{id}"))) {
-                    true => found += 1,
-                    false => missing.push(format!("{slug}, {}: {id}", step.id)),
-                }
-            }
-        }
-    }
-    assert!(found > 0 && missing.is_empty(), "{found} rings, and none for {missing:#?}");
 }
 
 #[test]

@@ -1,13 +1,12 @@
-//! Every way of writing a lesson file plays in the same way, and a file of the first release is converted to it.
+//! Every way of writing a lesson file plays in the same way.
 
-use course::{OwnLesson, Panel, Step};
-use engine::Time;
+use course::OwnLesson;
 use player::{LessonRunner, Opening, Player, Severity, check_lesson};
 use views::View;
 
 use crate::support::scenario;
 
-/// The fields that the first release required, up to the first step's id.
+/// The fields that a shipped lesson must have, up to the first step's id.
 const FULL: &str = "slug = 's'\ntitle = 'T'\ngroup = 'g'\nquestion = ''\nintro = ''\nfine_print = ''\ncode = []\n\
                     [[act]]\nid = 'a'\ntitle = 'Act {one}'\nscenario = 'grow-the-topic'\n[[act.step]]\nid = 'first'\n";
 const SHORT: &str = "title = 'T'\n[[act]]\ntitle = 'a'\nscenario = 'grow-the-topic'\n[[act.step]]\n";
@@ -51,13 +50,14 @@ fn every_form_binds_its_text_opens_a_suiting_view_and_reports_a_typo() {
 }
 
 #[test]
-fn one_later_field_makes_a_file_current() {
-    let file = format!("{FULL}caption = '{{controller}}'\n");
-    let files =
-        [format!("takeaway = ''\n{file}"), format!("{file}view = 'topic'"), format!("{file}action.instant = true")];
-    for text in files {
-        let (runner, player) = open(&text);
-        assert!(runner.page(&player).text.parse::<u32>().is_ok(), "{text}");
+fn a_field_or_panel_that_was_removed_is_an_error() {
+    let step = format!("{FULL}caption = ''\n");
+    let at_top = ["constant = []", "formerly_first = []"].map(|line| format!("{line}\n{step}"));
+    let in_step = ["point_at = []", "asked_before = []", "later = ''", "action.open = ['shelf']"];
+    let files = at_top.into_iter().chain(in_step.map(|line| format!("{step}{line}")));
+    for (text, word) in files.zip(["constant", "formerly_first", "point_at", "asked_before", "later", "shelf"]) {
+        let error = OwnLesson::read("mine", text.as_bytes()).expect_err(word);
+        assert!(error.to_string().contains(word), "{error}");
     }
 }
 
@@ -83,39 +83,8 @@ fn the_button_of_an_introduction_is_bound() {
 }
 
 #[test]
-fn a_file_of_the_first_release_keeps_its_view_heading_and_braces() {
-    let caption = r#"orders-{shard}, {"a":{"b":1}}, {{twice}} } {"#;
-    let action = "action = { label = 'Send {it}', run_to = '1 s' }\npoint_at = ['partition:events-2']";
-    let text = format!("{FULL}caption = '{caption}'\n{action}");
-    let (mut runner, mut player) = open(&text);
-    assert_eq!(runner.page(&player).next.as_deref(), Some("Send {it}"));
-    runner.advance(&mut player);
-    let page = runner.page(&player);
-    assert_eq!((&*page.heading, &*page.text, player.view()), ("Act {one}", caption, View::Cluster));
-    assert_eq!(player.subject().pointed, ["partition:events-2"]);
-    assert!(matches!(problems(&text)[..], [(Severity::Warning, Some(14), _)]), "{:?}", problems(&text));
-    player.seek(Time::from_millis(2_000));
-    assert!(runner.page(&player).has_diverged, "it plays like any other lesson");
-}
-
-#[test]
-fn a_file_of_the_first_release_keeps_its_panels_open() {
-    let actions = ["console = 'echo'", "run_to = '1 s'", "open = ['residue-wheel', 'shelf']", "run_to = '2 s'"];
-    let mut text = FULL.replace("[[act.step]]", "panels = ['counter']\n[[act.step]]") + "caption = ''\n";
-    for (id, action) in actions.iter().enumerate() {
-        text += &format!("[[act.step]]\nid = '{id}'\ncaption = ''\naction.{action}\n");
-    }
-    let (runner, _) = open(&text);
-    assert_eq!(runner.step().map(|step| &*step.id), Some("first"));
-    let steps = &runner.act().steps;
-    let panels: Vec<_> = steps.iter().filter_map(Step::panel).collect();
-    assert_eq!(panels, [Panel::Counter, Panel::Terminal, Panel::Terminal, Panel::ResidueWheel, Panel::ResidueWheel]);
-    assert_eq!(steps[4].view.as_deref(), Some("storage"));
-}
-
-#[test]
 fn a_caption_with_an_unknown_name_is_still_shown() {
-    let text = format!("{SHORT}caption = 'Name them orders-{{shard}}.'");
+    let text = format!("{FULL}caption = 'Name them orders-{{shard}}.'");
     let (runner, player) = open(&text);
     let page = runner.page(&player);
     assert_eq!((&*page.text, page.has_diverged), ("Name them orders-{shard}.", false));

@@ -145,7 +145,7 @@ fn an_eager_rebalance_holds_every_tile_behind_the_barrier() {
             assert!(is_behind && is_striped_red(tile), "{} at {size:?}", tile.id);
         }
     }
-    let (_, mut player) = at_step("eager-rebalance", "stalled");
+    let (_, mut player) = at_step("staged/eager-rebalance", "stalled");
     assert_eq!(look(&mut player, LAPTOP).facts["waits_for"], "B");
 }
 

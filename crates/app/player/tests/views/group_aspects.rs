@@ -35,7 +35,7 @@ fn compared_runs_mark_and_count_the_tiles_that_move() {
 
 #[test]
 fn a_topic_in_focus_shows_every_group_that_reads_it() {
-    let picture = look(&mut at_step("share-the-work", "fraud").1, LAPTOP);
+    let picture = look(&mut at_step("staged/share-the-work", "fraud").1, LAPTOP);
     assert_eq!(
         facts(&picture, ["run1.group", "run1.split", "run2.group", "run2.split"]),
         ["analytics", "2, 2 and 2", "fraud", "6"]
@@ -44,7 +44,7 @@ fn a_topic_in_focus_shows_every_group_that_reads_it() {
 
 #[test]
 fn the_lookup_goes_from_the_id_to_a_broker_in_order() {
-    let (mut runner, mut player) = at_step("find-the-coordinator", "who");
+    let (mut runner, mut player) = at_step("staged/find-the-coordinator", "who");
     assert!(!words(&look(&mut player, LAPTOP)).contains(&"P43".to_owned()));
     runner.advance(&mut player);
     let seen = frames(&mut player, LAPTOP);
@@ -57,7 +57,7 @@ fn the_lookup_goes_from_the_id_to_a_broker_in_order() {
 
 #[test]
 fn the_coordinator_travels_to_the_new_leader() {
-    let (mut runner, mut player) = at_step("find-the-coordinator", "down");
+    let (mut runner, mut player) = at_step("staged/find-the-coordinator", "down");
     assert_eq!(look(&mut player, LAPTOP).tone_of("coordinator"), Some(Tone::Bad));
     runner.advance(&mut player);
     let seen = frames(&mut player, LAPTOP);
@@ -69,18 +69,18 @@ fn the_coordinator_travels_to_the_new_leader() {
 
 #[test]
 fn a_partition_is_as_wide_as_its_share_of_the_records() {
-    let picture = look(&mut at_step("server-side-assignors", "uniform").1, LAPTOP);
+    let picture = look(&mut at_step("staged/server-side-assignors", "uniform").1, LAPTOP);
     assert_eq!(facts(&picture, ["split", "load.A", "load.B", "load.C"]), ["2, 2 and 2", "16%", "16%", "68%"]);
     let width = |id: &str| item(&picture, id).parts[0].bounds().width;
     assert!((width("share:orders-2") / width("load:C") - 0.6).abs() < 0.01);
     assert!(is_on(&picture, "share:orders-2", "load:C"));
-    let picture = look(&mut at_step("server-side-assignors", "range").1, LAPTOP);
+    let picture = look(&mut at_step("staged/server-side-assignors", "range").1, LAPTOP);
     assert_eq!(picture.items.iter().flat_map(|item| &item.label).filter(|label| label.contains("moved to")).count(), 3);
 }
 
 #[test]
 fn each_member_lists_what_it_was_last_started_with() {
-    let picture = look(&mut at_step("change-the-protocol", "two-of-three").1, LAPTOP);
+    let picture = look(&mut at_step("staged/change-the-protocol", "two-of-three").1, LAPTOP);
     let place = |id: &str| item(&picture, id).position().x;
     assert!(place("supports:shop-1:cooperative-sticky") < place("supports:shop-1:range"));
     assert!(picture.item("supports:shop-3:cooperative-sticky").is_none());
@@ -125,7 +125,7 @@ fn a_cache_is_lost_by_a_move_or_by_a_listener_that_clears_all() {
 
 #[test]
 fn round_robin_tiles_land_one_at_a_time() {
-    let (mut runner, mut player) = at_step("range-vs-round-robin", "range");
+    let (mut runner, mut player) = at_step("staged/range-vs-round-robin", "range");
     runner.advance(&mut player);
     let seen = frames(&mut player, LAPTOP);
     let mut owned: Vec<&str> = seen.iter().map(|frame| frame.facts["owned"].as_str()).collect();
@@ -135,7 +135,7 @@ fn round_robin_tiles_land_one_at_a_time() {
 
 #[test]
 fn tiles_of_different_topics_differ_in_shape() {
-    let picture = look(&mut at_step("range-vs-round-robin", "even").1, LAPTOP);
+    let picture = look(&mut at_step("range-vs-round-robin", "lopsided").1, LAPTOP);
     let is_square = |id: &str| matches!(item(&picture, id).parts[0].shape, picture::Shape::Rect(_, ..0.1));
     assert_eq!(["partition:orders-0", "partition:payments-0"].map(is_square), [false, true]);
 }

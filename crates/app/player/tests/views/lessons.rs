@@ -22,7 +22,7 @@ fn command_flaws(opening: &Opening, reviewed: &ReviewedStep) -> Vec<String> {
         let written = offer.console.iter().flat_map(|line| line.split("{grow}")).next().unwrap_or_default();
         let is_latest =
             reviewed.player.terminal.transcript().last().is_some_and(|entry| entry.line.starts_with(written));
-        let is_covered = offer.open.iter().any(|panel| panel.view().is_none() && *panel != Panel::Terminal);
+        let is_covered = offer.open.iter().any(|panel| *panel != Panel::Terminal);
         if !is_latest || is_covered || !act.shows_command(&step.id) {
             return vec!["its command is not shown".to_owned()];
         }

@@ -59,7 +59,6 @@ mod random;
 mod rebalance_lessons;
 mod rebalances;
 mod refused_members;
-mod released;
 mod released_notes;
 mod replay;
 mod replication;

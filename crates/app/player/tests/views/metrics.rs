@@ -59,7 +59,7 @@ fn charts_do_not_depend_on_the_way_to_the_playhead() {
 
 #[test]
 fn every_metric_of_a_producer_has_a_chart() {
-    for name in ["zombie-fencing", "fill-the-buffer-small", "blocked-send-handlers"] {
+    for name in ["zombie-fencing", "fill-the-buffer-steady", "blocked-send-gap"] {
         let mut player = player_at(&scenario(name), View::Buffer, 3_000);
         let charts = Recorder::default().charts(&mut player, 0, Source::Producers);
         for metric in player.snapshot(0, 0).producers.iter().flat_map(|producer| producer.metrics.keys()) {

@@ -153,7 +153,7 @@ fn later_steps_are_true_after_any_solution_and_a_new_run_needs_no_note() {
     let mut flaws = Vec::new();
     for (_, entry) in index.built().filter(|(_, entry)| only.as_ref().is_none_or(|only| *only == entry.slug)) {
         let lesson = opening(&entry.slug).lesson;
-        for pair in lesson.acts.iter().filter(|act| act.is_listed()).flat_map(|act| act.steps.windows(2)) {
+        for pair in lesson.acts.iter().flat_map(|act| act.steps.windows(2)) {
             let Some(goal) = &pair[0].goal else { continue };
             let restarts = pair[1].action.as_ref().is_some_and(|action| action.reset || action.settings.is_some());
             flaws.extend(flaws_after(&entry.slug, &pair[0].id, goal, restarts));

@@ -170,8 +170,8 @@ fn tries_and_a_solved_run_outlast_a_reload() {
 
 #[test]
 fn checks_that_count_from_the_start_of_the_time_bar_are_the_same_after_a_reload() {
-    let (runner, player) = at_step("protocol-race", "eager-loses");
-    let mut learner = Learner { opening: opening("protocol-race"), runner, player };
+    let (runner, player) = at_step("staged/protocol-race", "eager-loses");
+    let mut learner = Learner { opening: opening("staged/protocol-race"), runner, player };
     let before = learner.make("stop-polling@consumer:A");
     assert_eq!(learner.reload().goal.unwrap().checks, before.checks);
 }
@@ -212,8 +212,8 @@ fn the_time_bar_has_the_same_key_moments_after_going_back_to_an_own_solution() {
 
 #[test]
 fn a_setting_in_a_goal_is_compared_with_the_attempt_before_it() {
-    let (runner, player) = at_step("key-to-partition", "separate");
-    let mut learner = Learner { opening: opening("key-to-partition"), runner, player };
+    let (runner, player) = at_step("staged/key-to-partition", "separate");
+    let mut learner = Learner { opening: opening("staged/key-to-partition"), runner, player };
     learner.make("partitions=10");
     learner.make("partitions=7");
     let picture = learner.player.picture(crate::support::LAPTOP).unwrap();

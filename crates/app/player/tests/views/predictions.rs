@@ -1,5 +1,6 @@
 //! A prediction's wording is true of the run that it is asked about, whatever was changed before.
 
+use course::progress::FormerQuestion;
 use course::{Answer, Control, Index, Prediction, Settings};
 use engine::Command;
 use player::{LessonRunner, Opening, Player};
@@ -74,10 +75,15 @@ fn each_choice_gets_its_own_reply_once_the_step_has_played() {
 
 #[test]
 fn a_stored_answer_to_a_replaced_prediction_still_shows() {
-    let mut opening = Opening { step: Some("eight".to_owned()), ..opening("share-the-work") };
-    opening.progress.answer("share-the-work", "idle", Answer::Number(2));
+    let question = |id: &str, step: &str| FormerQuestion { id: id.into(), step: step.into(), text: String::new() };
+    let mut opening = Opening { step: Some("behind".to_owned()), ..opening("share-the-work") };
+    opening.former_questions =
+        vec![question("idle", "behind"), question("open", "behind"), question("later", "helped")];
+    for id in ["idle", "later"] {
+        opening.progress.answer("share-the-work", id, Answer::Number(2));
+    }
     let (runner, player) = LessonRunner::open(opening).unwrap();
-    assert_eq!(runner.page(&player).earlier_verdicts, ["idle"]);
+    assert_eq!(runner.page(&player).former_questions, [question("idle", "behind")]);
 }
 
 #[test]

@@ -266,7 +266,7 @@ fn lesson_pictures_show_what_their_text_is_about() {
         ("eager-rebalance", "assign", "Leader"),
         ("eager-rebalance", "leave", "5.6 s in total"),
         ("consumer-protocol-rebalance", "leave", "4.0 s in total"),
-        ("cooperative-rebalance", "round-two", "cooperative-sticky assignor · round 2"),
+        ("cooperative-rebalance", "second-round", "cooperative-sticky assignor · round 2"),
         ("sticky-moves-less", "join-all", "from A"),
     ] {
         assert_says(&look(&mut at_step(slug, step).1, LAPTOP), phrase);
@@ -275,7 +275,7 @@ fn lesson_pictures_show_what_their_text_is_about() {
 
 #[test]
 fn the_lookup_takes_a_group_id_and_lets_its_coordinator_be_killed() {
-    let (runner, mut player) = at_step("find-the-coordinator", "rule");
+    let (runner, mut player) = at_step("find-the-coordinator", "hashed");
     player.set_subject(Subject { adjustable: None, ..player.subject().clone() });
     let mut tab = Tab(runner, player);
     assert!(tab.after(0).controls.iter().any(|control| control.id == "consumer.group.id"));

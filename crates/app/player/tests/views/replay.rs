@@ -39,7 +39,6 @@ fn watch(player: &mut Player, end: Time, mut on_frame: impl FnMut(&mut Player)) 
 fn a_goal_is_judged_when_its_replay_ends() {
     for (lesson, step, setting) in [
         ("leader-epochs", "harmless", "producer.acks=all"),
-        ("id-names-a-shard", "name-the-work", "choice.naming=region"),
         ("replication-factor", "enough-replicas", "choice.replicas=3"),
     ] {
         let mut open = at_step(lesson, step);
@@ -91,7 +90,7 @@ fn reduced_motion_attributes_and_the_key_map_change_at_once() {
 
 #[test]
 fn a_lessons_partition_count_starts_another_run_whose_keys_are_compared() {
-    let mut open = at_step("key-to-partition", "apart");
+    let mut open = at_step("staged/key-to-partition", "apart");
     let picture = open.1.picture(LAPTOP).unwrap();
     let stepper = picture.controls.iter().find(|control| control.recreates_topic).expect("the stepper is marked");
     open.0.perform(&mut open.1, stepper.actions()[1]).unwrap();

@@ -42,7 +42,7 @@ fn is_in_frame(picture: &Picture, broker: u32) -> bool {
 
 #[test]
 fn a_record_reaches_the_followers_before_the_high_watermark_passes_it() {
-    let frames = frames_after("high-watermark", "the-line");
+    let frames = frames_after("staged/high-watermark", "the-line");
     assert!(passes_between(places(&frames, "record:3:3:").iter().map(|at| at.y)));
     let line = places(&frames, "watermark-line");
     assert!(passes_between(line.iter().map(|at| at.x)));
@@ -53,7 +53,7 @@ fn a_record_reaches_the_followers_before_the_high_watermark_passes_it() {
 
 #[test]
 fn a_stored_record_stays_beyond_the_line_while_a_follower_lacks_it() {
-    let (_, mut player) = at_step("high-watermark", "held-up");
+    let (_, mut player) = at_step("staged/high-watermark", "held-up");
     for format in FORMATS {
         let picture = player.picture(format.size).expect("the view draws");
         let x = |prefix: &str| find(&picture, prefix).map(|item| item.position().x);
@@ -66,7 +66,7 @@ fn a_stored_record_stays_beyond_the_line_while_a_follower_lacks_it() {
 
 #[test]
 fn a_dead_leader_leaves_the_isr_and_every_row_keeps_its_place() {
-    let frames = frames_after("replication-factor", "leader-crashes");
+    let frames = frames_after("staged/replication-factor", "leader-crashes");
     let (dead, heir) = (places(&frames, "broker:2"), places(&frames, "broker:3"));
     assert!(dead.iter().all(|at| *at == dead[0]) && heir.iter().all(|at| *at == heir[0]));
     let producer = find(&frames[0], "producer:").expect("there is a producer");
@@ -135,7 +135,7 @@ fn a_new_replica_grows_under_a_throttle_and_replaces_the_old_one() {
 #[test]
 fn a_consumer_with_a_rack_is_wired_to_the_replica_that_serves_it() {
     for (step, broker) in [("far-close-up", "broker:4"), ("near-close-up", "broker:2")] {
-        let (_, mut player) = at_step("placement-and-locality", step);
+        let (_, mut player) = at_step("staged/placement-and-locality", step);
         player.set_view(View::Replication);
         player.set_subject(Subject { layers: None, ..player.subject().clone() });
         let picture = player.picture(LAPTOP).expect("the view draws");
@@ -186,7 +186,7 @@ fn replicas_and_configs_can_be_changed_in_the_picture() {
 
 #[test]
 fn a_hands_on_act_offers_its_buttons_and_keeps_its_text() {
-    let (mut runner, mut player) = at_step("replication-factor", "three-replicas");
+    let (mut runner, mut player) = at_step("staged/replication-factor", "three-replicas");
     let written = runner.page(&player).text;
     assert_eq!(choose(&mut player, "broker:2", "Kill", 10).facts["leader"], "3");
     runner.sync(&player);

@@ -92,7 +92,7 @@ fn a_lesson_says_p0_only_where_that_is_the_name_in_its_picture() {
     let mut faults = Vec::new();
     for entry in index.groups.iter().flat_map(|group| &group.lessons).filter(|entry| entry.has_file()) {
         let lesson = opening(&entry.slug).lesson;
-        for step in lesson.acts.iter().filter(|act| act.later.is_none()).flat_map(|act| &act.steps) {
+        for step in lesson.acts.iter().flat_map(|act| &act.steps) {
             // The debug format has all texts of a step, including those of its goal and its button.
             let texts = format!("{step:?}").replace("\\n", " ");
             let Some(name) = short_name.find(&texts) else { continue };

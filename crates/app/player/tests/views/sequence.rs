@@ -107,7 +107,7 @@ fn dragging_the_playhead_moves_time_and_leaves_the_rows_in_place() {
 
 #[test]
 fn an_open_prediction_hides_the_future() {
-    let (_, mut player) = at_step("crash-anywhere", "before-prepare");
+    let (_, mut player) = at_step("staged/crash-anywhere", "before-prepare");
     let picture = resting(&mut player);
     assert_eq!(picture.facts["outcome"], "open");
     assert!(labels(&picture).iter().all(|label| !label.contains("still to come")), "{:#?}", labels(&picture));
@@ -189,7 +189,7 @@ fn end_txn_stays_in_sight_until_the_commit_is_complete() {
 #[test]
 fn only_a_retried_marker_gets_a_retry_arrow() {
     for (step, expected) in [("whole", 1), ("decision", 0), ("finish", 0)] {
-        let picture = resting(&mut at_step("crash-anywhere", step).1);
+        let picture = resting(&mut at_step("staged/crash-anywhere", step).1);
         let retries = labels(&picture).into_iter().filter(|label| label.contains("WriteTxnMarkers retry"));
         assert_eq!(retries.count(), expected, "{step}");
     }

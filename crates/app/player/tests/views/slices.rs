@@ -184,15 +184,6 @@ fn a_step_with_a_command_waits_for_the_console_and_then_runs() {
 }
 
 #[test]
-fn an_opening_that_cannot_wait_for_the_console_stops_before_the_first_command() {
-    let start = Opening { may_open_earlier: true, ..without_console("create-and-describe") };
-    for (step, expected) in [("uuid", None), ("create", Some("cluster"))] {
-        let (runner, _) = open(Opening { step: Some(step.to_owned()), ..start.clone() });
-        assert_eq!(runner.step().map(|step| step.id.as_str()), expected);
-    }
-}
-
-#[test]
 fn an_act_that_opens_with_a_command_waits_until_the_user_moves_elsewhere() {
     let start = Opening { act: Some("names".to_owned()), ..without_console("create-and-describe") };
     assert!(start.needs_console());

@@ -36,7 +36,7 @@ fn ask(player: &mut Player, query: &str, size: Size) -> Rc<Picture> {
 
 #[test]
 fn a_lookup_travels_from_the_index_entry_over_the_skipped_batches() {
-    let frames = frames_after("segments-and-index", "search");
+    let frames = frames_after("staged/segments-and-index", "search");
     let last = frames.last().expect("there are frames");
     let (skipped, found) = (named(last, "skipped").bounds(), named(last, "found").bounds());
     let dot = way(&frames, "dot:52,000");
@@ -95,7 +95,7 @@ fn a_closed_segment_travels_to_remote_storage() {
 
 #[test]
 fn older_values_fall_out_and_the_others_keep_their_places() {
-    let frames = frames_after("compaction", "updates");
+    let frames = frames_after("staged/compaction", "updates");
     let (first, last) = (&frames[0], frames.last().expect("there are frames"));
     let (removed, kept) = (way(&frames, "record:0"), way(&frames, "record:5"));
     assert!(removed.iter().any(|at| at.y > removed[0].y + 30.0));

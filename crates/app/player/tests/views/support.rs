@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::rc::Rc;
 
-use course::Lesson;
+use course::{Lesson, LinkScenario, Shared, link};
 use engine::{Scenario, Time};
 use picture::{Picture, Size};
 use player::{FORMATS, LessonRunner, Opening, Player, ReviewedStep};
@@ -17,12 +17,23 @@ pub fn shipped(path: &str) -> String {
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
+/// A shipped scenario, or one that only links still have.
 pub fn scenario(name: &str) -> Scenario {
+    let link = link::encode(&Shared::new(LinkScenario::Name(name.to_owned())));
+    if let LinkScenario::Full(archived) = link::decode(&link).expect("the link is valid").scenario {
+        return *archived;
+    }
     course::scenario_from_text(&shipped(&format!("scenarios/{name}.toml"))).expect("a shipped scenario is valid")
 }
 
-pub fn opening(slug: &str) -> Opening {
-    let lesson = Lesson::from_toml(&shipped(&format!("lessons/{slug}.toml"))).expect("a shipped lesson is valid");
+/// A shipped lesson. With `staged/SLUG`, it also has the acts in that file, which set up pictures for tests.
+pub fn opening(name: &str) -> Opening {
+    let slug = name.trim_start_matches("staged/");
+    let mut text = shipped(&format!("lessons/{slug}.toml"));
+    if slug != name {
+        text += &std::fs::read_to_string(format!("tests/views/{name}.toml")).expect("the lesson has staged acts");
+    }
+    let lesson = Lesson::from_toml(&text).expect("a shipped lesson is valid");
     let scenarios = lesson.scenarios().into_iter().map(|name| (name.to_owned(), scenario(name))).collect();
     Opening::new(Rc::new(lesson), scenarios)
 }

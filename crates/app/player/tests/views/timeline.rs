@@ -189,7 +189,7 @@ fn heartbeat_ticks_end_with_a_crash() {
 
 #[test]
 fn a_comparison_that_opens_during_a_handover_shows_all_of_it() {
-    let picture = at_step("protocol-race", "contest").1.picture(LAPTOP).expect("the view draws");
+    let picture = at_step("staged/protocol-race", "contest").1.picture(LAPTOP).expect("the view draws");
     assert!(words(&picture).contains(&"C joins".to_owned()));
     assert_eq!(picture.facts["run1.stopped"], "4");
 }

@@ -16,7 +16,7 @@ fn places(picture: &Picture, name: &str) -> Vec<Area> {
 
 #[test]
 fn one_frame_holds_the_same_offset_of_three_partitions() {
-    let picture = picture_at("partitions-and-offsets", "names");
+    let picture = picture_at("staged/partitions-and-offsets", "names");
     let frame = places(&picture, "offset:2")[0];
     let framed = picture.items.iter().filter(|item| item.id.starts_with("record:") && frame.holds(item.bounds()));
     let labels: Vec<_> = framed.filter_map(|item| item.label.as_deref()?.split(',').next()).collect();
@@ -25,7 +25,7 @@ fn one_frame_holds_the_same_offset_of_three_partitions() {
 
 #[test]
 fn a_selected_partition_is_highlighted_with_its_leader() {
-    let picture = picture_at("create-and-describe", "replicas");
+    let picture = picture_at("staged/create-and-describe", "replicas");
     let lit = |name: &&str| picture.tone_of(name) == Some(Tone::Accent);
     let names = ["partition:page-views-0", "partition:page-views-1", "broker:1", "broker:2", "broker:3"];
     assert_eq!(names.into_iter().filter(lit).collect::<Vec<_>>(), ["partition:page-views-1", "broker:3"]);
@@ -56,7 +56,7 @@ fn a_followed_record_flies_into_the_row_of_read_records_ahead_of_older_ones() {
 
 #[test]
 fn producers_with_different_counts_point_at_different_partitions() {
-    let picture = picture_at("change-the-count-safely", "window");
+    let picture = picture_at("staged/change-the-count-safely", "window");
     for (producer, partition) in [("P1", 5), ("P2", 2)] {
         let route = picture.item(&format!("route:{producer}")).expect("it has sent the key").bounds();
         let lane = places(&picture, &format!("partition:events-{partition}"))[0];
@@ -66,15 +66,15 @@ fn producers_with_different_counts_point_at_different_partitions() {
 
 #[test]
 fn skipped_and_repeated_records_are_marked_where_they_lie() {
-    let picture = picture_at("first-offset", "positions");
+    let picture = picture_at("staged/first-offset", "positions");
     let mut records = picture.items.iter().filter(|item| item.id.starts_with("record:"));
     assert!(records.all(|record| places(&picture, "skipped")[0].contains(record.position())));
-    let picture = picture_at("revoked-or-lost", "no-commit");
+    let picture = picture_at("staged/revoked-or-lost", "no-commit");
     let (log, twice) =
         (picture.item("bar:orders-0").expect("it is to scale").bounds(), places(&picture, "duplicates")[0]);
     assert!(((twice.x - log.x) / log.width - 100.0 / 140.0).abs() < 0.01 && (twice.right() - log.right()).abs() < 1.0);
     for step in ["earliest", "again", "all"] {
-        assert_eq!(picture_at("first-offset", step).facts["skipped"], "0", "{step}");
+        assert_eq!(picture_at("staged/first-offset", step).facts["skipped"], "0", "{step}");
     }
 }
 
@@ -195,7 +195,7 @@ fn a_route_leads_to_where_the_key_goes_now_and_ends_with_its_producer() {
 
 #[test]
 fn skipped_records_have_no_trail() {
-    let picture = picture_at("first-offset", "positions");
+    let picture = picture_at("staged/first-offset", "positions");
     let has_trail = |track: &&std::rc::Rc<picture::Item>| track.parts[2..].iter().any(|part| part.opacity > 0.0);
     let tracks: Vec<_> = picture.items.iter().filter(|item| item.id.starts_with("track:")).collect();
     assert_eq!((tracks.len(), tracks.into_iter().filter(has_trail).count()), (2, 1));
@@ -209,8 +209,8 @@ fn an_offset_out_of_range_is_shown() {
 #[test]
 fn many_empty_partitions_share_a_row_until_details_are_on() {
     let label = |picture: &Picture| picture.item("more-partitions").and_then(|item| item.label.clone());
-    assert_eq!(label(&picture_at("key-bytes", "int32")).as_deref(), Some("8 empty partitions"));
-    let (_, mut player) = at_step("first-offset", "unnoticed");
+    assert_eq!(label(&picture_at("staged/key-bytes", "int32")).as_deref(), Some("8 empty partitions"));
+    let (_, mut player) = at_step("staged/first-offset", "unnoticed");
     // The step's text names one of the seven empty partitions, so that one keeps its lane.
     assert_eq!(label(&player.picture(LAPTOP).expect("a picture")).as_deref(), Some("6 empty partitions"));
     player.perform(&Action::Show("details".to_owned(), "on".to_owned())).expect("an option is never refused");
@@ -222,7 +222,7 @@ fn a_log_to_scale_is_divided_by_key_or_at_the_committed_offset() {
     let width = |picture: &Picture, id: &str| picture.item(id).expect(id).bounds().width;
     let skew = picture_at("order-per-key", "skew");
     assert!(width(&skew, "share:orders-2:US") > 0.8 * width(&skew, "bar:orders-2"));
-    let ahead = picture_at("revoked-or-lost", "uncommitted");
+    let ahead = picture_at("staged/revoked-or-lost", "uncommitted");
     assert!((width(&ahead, "uncommitted:orders-0") / width(&ahead, "done:orders-0") - 0.4).abs() < 0.01);
 }
 

@@ -96,7 +96,7 @@ fn a_marker_travels_from_the_coordinator_into_its_slot_under_one_id() {
 #[test]
 fn between_the_markers_the_two_consumers_see_different_things() {
     for format in FORMATS {
-        let picture = picture(&mut at_step("commit-in-two-phases", "first-marker").1, format.size);
+        let picture = picture(&mut at_step("staged/commit-in-two-phases", "first-marker").1, format.size);
         let facts = ["markers_written", "markers_in_flight", "read_committed", "read_uncommitted"]
             .map(|name| &*picture.facts[name]);
         assert_eq!(facts, ["1", "1", "1", "2"]);
@@ -117,7 +117,7 @@ fn between_the_markers_the_two_consumers_see_different_things() {
 #[test]
 fn a_write_with_an_old_epoch_reaches_the_fence_and_bounces_off() {
     for format in FORMATS {
-        let (mut runner, mut player) = at_step("zombie-fencing", "b-works");
+        let (mut runner, mut player) = at_step("staged/zombie-fencing", "b-works");
         runner.advance(&mut player);
         let frames = frames(&mut player, format.size);
         let last = frames.last().expect("it plays");
@@ -145,7 +145,7 @@ fn a_write_with_an_old_epoch_reaches_the_fence_and_bounces_off() {
 #[test]
 fn the_layout_stays_put_during_a_commit() {
     let places = |step: &str| {
-        let picture = picture(&mut at_step("commit-in-two-phases", step).1, LAPTOP);
+        let picture = picture(&mut at_step("staged/commit-in-two-phases", step).1, LAPTOP);
         ["coordinator", "partition:fares-2", "record:fares-2@40", "consumers:read_committed"]
             .map(|id| item(&picture, id).position())
     };
@@ -157,7 +157,7 @@ fn an_open_prediction_hides_the_slots_of_what_is_to_come() {
     let outlines = |picture: &Picture| {
         picture.items.iter().filter(|item| item.id.starts_with("state-slot:") || item.id == "slot:fares-2@41").count()
     };
-    let (mut runner, mut player) = at_step("commit-in-two-phases", "send");
+    let (mut runner, mut player) = at_step("staged/commit-in-two-phases", "send");
     assert_eq!(outlines(&picture(&mut player, LAPTOP)), 0);
     runner.answer(&mut player, "returns-when", None);
     assert_eq!(outlines(&picture(&mut player, LAPTOP)), 3);
@@ -339,8 +339,7 @@ fn the_cluster_view_does_not_draw_a_marker_as_a_record_without_a_key() {
 fn instances_with_one_id_are_fenced_in_turn_and_shards_are_not() {
     let tiles = |picture: &Picture| picture.items.iter().filter(|item| item.id.starts_with("producer:")).count();
     for format in FORMATS {
-        let (mut runner, mut player) = at_step("id-names-a-shard", "same-config");
-        runner.answer(&mut player, "able", None);
+        let (mut runner, mut player) = at_step("staged/id-names-a-shard", "same-config");
         runner.advance(&mut player);
         let frames = frames(&mut player, format.size);
         let mut fenced: Vec<_> = frames.iter().map(|frame| &*frame.facts["fenced"]).collect();

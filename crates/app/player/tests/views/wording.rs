@@ -1,4 +1,4 @@
-//! Conditions and questions match the words that users see, and `check` reports a text that matches nothing.
+//! Conditions match the words that users see, and `check` reports a text that matches nothing.
 
 use course::{Diagnostic, Severity};
 use player::check_lesson;
@@ -43,22 +43,4 @@ fn check_reports_a_step_whose_condition_never_holds() {
 fn check_quotes_the_event_that_a_condition_misses() {
     let found = problems("done = { when = 'seen', kind = 'broker_stopped', contains = 'died' }");
     assert!(quotes_the_crash(&found[0]), "{found:?}");
-}
-
-#[test]
-fn check_warns_of_a_question_whose_text_no_event_contains() {
-    for compute in [
-        "what = 'happens', kind = 'broker_stopped', contains = 'TEXT'",
-        "what = 'count', most = 9, kind = 'broker_stopped', contains = 'TEXT'",
-        "what = 'count', most = 9, kind = 'broker_registered', before = 'broker_stopped', before_contains = 'TEXT'",
-    ] {
-        let check = |text: &str| {
-            let compute = format!("compute = {{ {}, by = '3 s' }}", compute.replace("TEXT", text));
-            problems(&format!("ask = 'q'\n[[prediction]]\nid = 'q'\nquestion = 'Well?'\n{compute}"))
-        };
-        assert_eq!(check("crashed"), [], "{compute}");
-        let [problem] = &check("died")[..] else { panic!("{compute}: {:?}", check("died")) };
-        assert_eq!(problem.severity, Severity::Warning);
-        assert!(problem.message.contains("\"died\"") && quotes_the_crash(problem), "{problem:?}");
-    }
 }

@@ -33,21 +33,21 @@ fn attributes(runner: &LessonRunner, player: &Player) -> Option<String> {
 
 #[test]
 fn a_lesson_gets_readable_attributes_for_as_long_as_they_show_the_same() {
-    let (mut runner, mut player) = open("commit-in-two-phases", "prepare");
+    let (mut runner, mut player) = open("commit-in-two-phases", "epoch-bump");
     assert_eq!(
         attributes(&runner, &player).expect("it is valid"),
-        "lesson=commit-in-two-phases lesson-act=markers step=prepare"
+        "lesson=commit-in-two-phases lesson-act=commit step=epoch-bump"
     );
     runner.set(&mut player, "keys", "ann,bo").expect("it is valid");
     runner.perform(&mut player, &Action::Focus("orders".to_owned())).expect("it is valid");
     player.set_view(View::Topic);
     player.seek(Time::from_millis(250));
     let expected =
-        "lesson=commit-in-two-phases lesson-act=markers step=prepare keys=ann,bo view=topic focus=orders t=0.25";
+        "lesson=commit-in-two-phases lesson-act=commit step=epoch-bump keys=ann,bo view=topic focus=orders t=0.25";
     assert_eq!(attributes(&runner, &player).expect("it is valid"), expected);
     runner.perform(&mut player, &Action::Run(r#"[{"do":"kill_broker","broker":1}]"#.to_owned())).expect("it is valid");
     assert_eq!(attributes(&runner, &player), None, "only a link holds commands");
-    let (mut runner, mut player) = open("commit-in-two-phases", "prepare");
+    let (mut runner, mut player) = open("commit-in-two-phases", "epoch-bump");
     runner.set(&mut player, "linger", "50 ms").expect("it is valid");
     assert_eq!(attributes(&runner, &player), None, "no attribute holds this setting");
 }

@@ -121,10 +121,13 @@ impl Page {
             ["stopped_since", second] => downtime(second).stopped.into(),
             ["moved_since", second] => downtime(second).moved.into(),
             ["unread_ms_since", second] => downtime(second).partition_time.millis().into(),
-            ["partitions_used"] => logs::partitions_used(run, Some("t")).into(),
+            ["partitions_used"] => logs::partitions_used(run, "t").into(),
             ["split_keys", topic] => logs::split_keys(run, topic).into(),
-            ["records_of", key] => logs::records_of_key(run, "t-0", key).into(),
-            ["latest", topic, key] => logs::latest_value(run, topic, Some(&[5, 2]), key).flatten().into(),
+            ["records_of", key] => {
+                let places = logs::locations(run, Some(key), None, None);
+                places.iter().filter(|place| place.starts_with("t-0@")).count().into()
+            }
+            ["latest", topic, key] => logs::latest_value(run, topic, &[5, 2], key).flatten().into(),
             ["unwritable", topic] => cluster::unwritable(run, topic).into(),
             ["most_leaders"] => cluster::most_leaders(run).into(),
             ["failures"] => records::failures(run).count().into(),

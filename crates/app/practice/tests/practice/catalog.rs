@@ -26,7 +26,7 @@ fn links_lead_to_steps_and_terms_that_exist() {
         for link in links {
             let lesson = Lesson::from_toml(&read(&format!("lessons/{}.toml", link.lesson))).expect("the lesson");
             let mut steps = lesson.acts.iter().flat_map(|act| &act.steps);
-            assert!(steps.any(|step| step.ids().any(|id| *id == link.step)), "{}: {link:?}", entry.id);
+            assert!(steps.any(|step| step.id == link.step), "{}: {link:?}", entry.id);
         }
         for rest in read(&format!("practice/{}.toml", entry.id)).split("(glossary:").skip(1) {
             let slug = rest.split(')').next().unwrap_or_default();

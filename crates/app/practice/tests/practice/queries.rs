@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use course::query::{QueryInput, Reading, clients, logs, records};
-use course::{Condition, Lesson, Observation, Planned, Prediction, Progress, Recording, Settings, acceptance};
+use course::{Answer, Condition, Lesson, Observation, Planned, Prediction, Progress, Recording, Settings, acceptance};
 use engine::{Duration, Scenario, Time, Timeline};
 use player::RunStats;
 use practice::{Item, Quiz};
@@ -30,67 +30,53 @@ const COMMANDS: &str = r#"[
 struct Case {
     number: u64,
     check: &'static str,
-    question: &'static str,
+    question: Option<&'static str>,
     condition: Option<&'static str>,
     measure: Option<&'static str>,
 }
 
-const CASES: [Case; 8] = [
+const CASES: [Case; 6] = [
     Case {
         number: 6,
         check: "kind = 'state', path = 'topic/orders/partitions', expected = #, RUN",
-        question: "what = 'value', path = 'topic/orders/partitions', at = '20 s', most = 9",
+        question: Some("what = 'value', path = 'topic/orders/partitions', at = '20 s', most = 9"),
         condition: Some("when = 'partitions', topic = 'orders', count = #"),
         measure: Some("what = 'state', path = 'topic/orders/partitions'"),
     },
     Case {
         number: 5,
         check: "kind = 'states', expected = { 'producer/p/acknowledged' = # }, RUN",
-        question: "what = 'value', path = 'producer/p/acknowledged', at = '20 s', most = 9",
+        question: Some("what = 'value', path = 'producer/p/acknowledged', at = '20 s', most = 9"),
         condition: Some("when = 'acknowledged', producer = 'p', at_least = #"),
         measure: Some("what = 'state', path = 'producer/p/acknowledged'"),
     },
     Case {
         number: 1,
         check: "kind = 'event_count', event = 'partitions_created', expected = #, RUN",
-        question: "what = 'count', kind = 'partitions_created', by = '20 s', most = 9",
+        question: None,
         condition: Some("when = 'seen', kind = 'partitions_created', at_least = #"),
         measure: Some("what = 'grown'"),
     },
     Case {
         number: 19,
         check: "kind = 'event_at', event = 'partitions_created', expected_ms = #000, RUN",
-        question: "what = 'when', kind = 'partitions_created', within = '20 s'",
+        question: None,
         condition: None,
         measure: Some("what = 'when', kind = 'partitions_created'"),
     },
     Case {
         number: 4,
         check: "kind = 'run_lengths', expected = [#], RUN",
-        question: "what = 'first_run', within = '20 s'",
+        question: None,
         condition: Some("when = 'records', partition = 'orders-2', at_least = #"),
         measure: Some("what = 'first_run'"),
     },
     Case {
         number: 7,
         check: "kind = 'rebuilt', topic = 'orders', key = 'user-1', order = [0, 1, 2], expected = '#', RUN",
-        question: "what = 'latest_value', topic = 'orders', key = 'user-1', at = '20 s', most = 9",
+        question: None,
         condition: Some("when = 'state', path = 'record/orders-2/1/value', is = '#'"),
         measure: Some("what = 'live_values', topic = 'orders', key = 'user-1'"),
-    },
-    Case {
-        number: 1,
-        check: "kind = 'standstill', group = 'g', from = '7 s', moved = #, RUN",
-        question: "what = 'partitions_that_move', group = 'g', from = '7 s', to = '20 s', most = 9",
-        condition: None,
-        measure: None,
-    },
-    Case {
-        number: 1,
-        check: "kind = 'moved', keys = 'user-1..4', from = 3, to = 6, expected = #",
-        question: "what = 'count_that_move', partitions = 6",
-        condition: None,
-        measure: None,
     },
 ];
 
@@ -139,10 +125,10 @@ fn condition_holds(fields: &str) -> bool {
     })
 }
 
-fn answer(fields: &str) -> Reading {
+fn answer(fields: &str) -> Answer {
     let asked: Prediction =
         parse(&format!("{{ id = 'q', question = '', compute = {{ {fields} }}, commands = {COMMANDS} }}"));
-    asked.answer(&scenario(), &Settings::default()).expect(fields).into()
+    slices::at_once(asked.answer(&scenario(), &Settings::default())).expect(fields)
 }
 
 fn measure(fields: &str) -> Reading {
@@ -155,7 +141,9 @@ fn measure(fields: &str) -> Reading {
 #[test]
 fn the_four_formats_agree() {
     for case in CASES {
-        assert_eq!(answer(case.question), Reading::Number(case.number), "{}", case.question);
+        if let Some(fields) = case.question {
+            assert_eq!(answer(fields), Answer::Number(case.number), "{fields}");
+        }
         if let Some(fields) = case.measure {
             assert_eq!(measure(fields), Reading::Number(case.number), "{fields}");
         }
@@ -166,6 +154,14 @@ fn the_four_formats_agree() {
                 assert_eq!(condition_holds(&fields), is_right, "{fields}");
             }
         }
+    }
+}
+
+#[test]
+fn a_question_can_ask_whether_a_value_holds() {
+    for (count, holds) in [(6, true), (3, false)] {
+        let fields = format!("what = 'holds', path = 'topic/orders/partitions', at = '20 s', is = {count}");
+        assert_eq!(answer(&fields), Answer::YesNo(holds));
     }
 }
 

@@ -26,7 +26,7 @@ const REQUESTED: [&str; 8] = [
     "search/",
 ];
 /// Among those, only the site's own pages request these.
-const ONLY_FOR_THE_SITE: [&str; 10] = [
+const ONLY_FOR_THE_SITE: [&str; 11] = [
     "assets/posters/page/",
     "assets/posters/tab/",
     "assets/styles/all_site.css",
@@ -34,8 +34,9 @@ const ONLY_FOR_THE_SITE: [&str; 10] = [
     "assets/styles/embed.css",
     "assets/styles/first_screen.css",
     "lessons/cards.json",
+    "lessons/former.json",
     "lessons/previews.json",
-    "lessons/released-paths.json",
+    "lessons/removed-acts.json",
     "practice/prepared/",
 ];
 /// Each of these folders is one pack. Their files are many and small, and a script for each would flood a user's build.

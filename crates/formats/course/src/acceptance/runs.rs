@@ -32,13 +32,13 @@ fn of_records(check: &Check, recording: &Recording) -> Option<Finding> {
         Check::Share { partition, percent, .. } => {
             Finding::new(percent, logs::share(run, first, *partition)?.percent(1))
         }
-        Check::PartitionsUsed { expected, .. } => Finding::new(expected, logs::partitions_used(run, Some(first))),
+        Check::PartitionsUsed { expected, .. } => Finding::new(expected, logs::partitions_used(run, first)),
         Check::Lies { key, value, producer, expected, .. } => {
             Finding::new(expected, logs::locations(run, key.as_deref(), value.as_deref(), producer.as_deref()))
         }
         Check::Log { partition, from, expected, .. } => Finding::new(expected, logs::lines(run, partition, *from)?),
         Check::Rebuilt { key, topic, order, expected, .. } => {
-            Finding::new(expected, logs::latest_value(run, topic, Some(order), key)?)
+            Finding::new(expected, logs::latest_value(run, topic, order, key)?)
         }
         Check::LastAt { producer, at, expected, .. } => {
             let sent = at.iter().map(|at| records::last_sent(run, producer, Time(at.0)));
@@ -70,7 +70,7 @@ fn of_events(check: &Check, recording: &Recording) -> Option<Finding> {
             Finding::new(expected_ms, events::first(run, Filter { kind, contains }).map(|time| time.millis()))
         }
         Check::EventCount { event: kind, contains, expected, .. } => {
-            Finding::new(expected, events::count(run, Filter { kind, contains }, None))
+            Finding::new(expected, events::count(run, Filter { kind, contains }))
         }
         Check::Sentence { expected, .. } => {
             // Without a match, the last event is the most useful one to report.

@@ -20,7 +20,7 @@ pub struct Step {
     /// An id that is unique in the lesson. In your own file it defaults to `step-1`, `step-2` and so on.
     #[serde(default)]
     pub id: String,
-    /// The ids of earlier steps that this one replaces. They open it at its result, and their progress counts for it.
+    /// The ids of earlier steps that this one replaces. They open it at its result, and are reported with it.
     #[serde(default)]
     pub aliases: Vec<String>,
     /// The step's point in a few words. `{name}` here or in the caption is replaced by a value from the end of the
@@ -82,24 +82,15 @@ pub struct Step {
     /// The step's button and what it does.
     #[serde(default)]
     pub action: Option<StepAction>,
-    /// Items to highlight in the cluster view, such as `producer:orders-service`, `partition:events-2` or `strip`.
-    #[serde(default)]
-    pub point_at: Vec<String>,
     /// The condition that completes the step. By default the step is complete once its action has run.
     #[serde(default)]
     pub done: Option<Condition>,
     /// The id of a prediction to ask before this step.
     #[serde(default)]
     pub ask: Option<String>,
-    /// The ids of predictions that are no longer asked. A stored answer to one is shown with this step.
-    #[serde(default)]
-    pub asked_before: Vec<String>,
     /// A multiple-choice question to ask before this step, instead of `ask`.
     #[serde(default)]
     pub question: Option<StepQuestion>,
-    /// Marks the step as not available yet, and names the feature that it needs. Such a step cannot have an action.
-    #[serde(default)]
-    pub later: Option<String>,
 }
 
 /// A few words in the picture that point at one item.
@@ -184,7 +175,7 @@ impl Step {
 
     /// The panel that is open during the step.
     pub fn panel(&self) -> Option<Panel> {
-        self.action.as_ref()?.open.iter().copied().rfind(|panel| panel.view().is_none())
+        self.action.as_ref()?.open.last().copied()
     }
 
     /// The texts that can have bindings.

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use engine::{InputError, limits};
+use engine::InputError;
 
 use super::{Lesson, Step, StepQuestion};
 use crate::goal::Goal;
-use crate::predict::{Prediction, Question};
 use crate::settings::Settings;
 use crate::suggest;
 
@@ -32,7 +31,7 @@ pub(super) fn lesson(lesson: &Lesson) -> Result<(), InputError> {
     for (number, act) in lesson.acts.iter().enumerate() {
         let path = format!("act[{number}]");
         for (field, value) in [("id", &act.id), ("scenario", &act.scenario)] {
-            if value.is_empty() && act.later.is_none() {
+            if value.is_empty() {
                 return Err(invalid(path, format!("The field \"{field}\" is missing."), "Add it to this act."));
             }
         }
@@ -70,7 +69,6 @@ pub(super) fn lesson(lesson: &Lesson) -> Result<(), InputError> {
             let message = format!("Two predictions have the id \"{}\".", one.id);
             return Err(invalid(format!("prediction[{number}]"), message, "Rename one of them."));
         }
-        prediction(one, number)?;
     }
     Ok(())
 }
@@ -78,13 +76,6 @@ pub(super) fn lesson(lesson: &Lesson) -> Result<(), InputError> {
 fn step(lesson: &Lesson, step: &Step, path: String) -> Result<(), InputError> {
     if step.id.is_empty() {
         return Err(invalid(path, "The field \"id\" is missing.", "Add it to this step."));
-    }
-    if step.later.is_some() && step.action.is_some() {
-        return Err(invalid(
-            path,
-            "A step that waits for the learner cannot also have an action.",
-            "Remove one of the two.",
-        ));
     }
     let mut texts = step
         .heading
@@ -96,7 +87,7 @@ fn step(lesson: &Lesson, step: &Step, path: String) -> Result<(), InputError> {
         let message = format!("One of this step's texts is longer than {TEXT_BYTES_MAX} bytes.");
         return Err(invalid(path, message, "Split it into several steps."));
     }
-    if let Some(ask) = step.ask.iter().chain(&step.asked_before).find(|ask| lesson.prediction(ask).is_none()) {
+    if let Some(ask) = step.ask.as_ref().filter(|ask| lesson.prediction(ask).is_none()) {
         let hint = match lesson.predictions.as_slice() {
             [] => "Add a [[prediction]] with that id, or give the step a question instead.".to_owned(),
             known => suggest::hint(ask, known.iter().map(|prediction| prediction.id.as_str())),
@@ -178,21 +169,4 @@ fn question(question: &StepQuestion, step: &str) -> Result<(), InputError> {
         return Err(invalid(format!("{step}.question.answer"), message, hint));
     }
     Ok(())
-}
-
-/// Answers divide by these counts, and loop over them.
-fn prediction(prediction: &Prediction, number: usize) -> Result<(), InputError> {
-    let counts = match prediction.compute {
-        Question::PercentThatMoves { from, to } => [from, to],
-        Question::KeysThatStay { partitions }
-        | Question::KeysThatMove { partitions }
-        | Question::CountThatMove { partitions } => [u64::from(partitions); 2],
-        _ => return Ok(()),
-    };
-    let most = u64::from(limits::PARTITIONS_MAX);
-    if counts.iter().all(|count| (1..=most).contains(count)) {
-        return Ok(());
-    }
-    let hint = format!("Use a number from 1 to {most}.");
-    Err(invalid(format!("prediction[{number}].compute"), "This partition count is out of range.", hint))
 }

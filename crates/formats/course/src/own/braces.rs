@@ -1,11 +1,9 @@
-//! Braces in a teacher's text that are not bindings: JSON, and everything in a file of the first format.
+//! JSON in a teacher's text, whose braces are not bindings.
 
-use engine::InputError;
 use serde_json::Value;
 
-use crate::lesson::Lesson;
 use crate::read;
-use crate::template::{escape_braces, names};
+use crate::template::escape_braces;
 
 /// Doubles the braces of each JSON object in a text, unless the author has.
 pub(super) fn escape_json(text: &str) -> String {
@@ -31,21 +29,4 @@ fn leading_object(text: &str) -> Option<&str> {
         depth == 0
     })?;
     Some(&text[..=end]).filter(|object| read::json::<Value>(object).is_ok())
-}
-
-/// For a file of the first format, a warning about each word in braces, which may be meant as a fact of the view.
-pub(super) fn literal_names(lesson: &Lesson) -> Vec<InputError> {
-    let mut warnings = Vec::new();
-    for (number, act) in lesson.acts.iter().enumerate() {
-        for (place, step) in act.steps.iter().enumerate() {
-            warnings.extend(names(&escape_json(&step.caption)).iter().map(|name| {
-                let message =
-                    format!("\"{{{name}}}\" is shown as written, because the file uses the original lesson format.");
-                InputError::new("lesson.step", message)
-                    .at(format!("act[{number}].step[{place}].caption"))
-                    .hint("To replace this placeholder with its value, add a view to the act or a heading to the step.")
-            }));
-        }
-    }
-    warnings
 }

@@ -94,14 +94,6 @@ pub struct LessonFile {
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<serde_json::Value>"))]
     check: IgnoredAny,
-    /// The constants of a shipped lesson. They are ignored in your own file.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(with = "Vec<serde_json::Value>"))]
-    constant: IgnoredAny,
-    /// The acts that a shipped lesson opened with in earlier releases. They are ignored in your own file.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(with = "Vec<serde_json::Value>"))]
-    formerly_first: IgnoredAny,
 }
 
 impl LessonFile {

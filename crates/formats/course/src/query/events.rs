@@ -22,20 +22,17 @@ impl<'a> Filter<'a> {
 
     /// The sentence of the last event of this kind, if no such event contains the text.
     pub fn near_miss(self, events: &[Event]) -> Option<String> {
-        if self.first_in(events).is_some() {
+        if events.iter().any(|event| self.matches(event)) {
             return None;
         }
         events.iter().rfind(|event| Filter::kind(self.kind).matches(event)).map(Event::description)
-    }
-
-    pub(super) fn first_in(self, events: &[Event]) -> Option<Time> {
-        events.iter().find(|event| self.matches(event)).map(|event| event.moment.time)
     }
 }
 
 /// The time from the start of the period to the first matching event.
 pub fn first(run: QueryInput<'_>, filter: Filter<'_>) -> Option<Duration> {
-    Some(filter.first_in(run.events)?.since(run.start))
+    let event = run.events.iter().find(|event| filter.matches(event))?;
+    Some(event.moment.time.since(run.start))
 }
 
 /// The time of the last matching event.
@@ -43,10 +40,8 @@ pub fn last(run: QueryInput<'_>, filter: Filter<'_>) -> Option<Time> {
     run.events.iter().rfind(|event| filter.matches(event)).map(|event| event.moment.time)
 }
 
-/// Counts matching events, up to the first one that matches `end`.
-pub fn count(run: QueryInput<'_>, filter: Filter<'_>, end: Option<Filter<'_>>) -> usize {
-    let counted = run.events.iter().take_while(|event| !end.is_some_and(|end| end.matches(event)));
-    counted.filter(|event| filter.matches(event)).count()
+pub fn count(run: QueryInput<'_>, filter: Filter<'_>) -> usize {
+    run.events.iter().filter(|event| filter.matches(event)).count()
 }
 
 /// The sentence of each event.

@@ -12,9 +12,9 @@ fn entries(topic: &TopicSnapshot) -> impl Iterator<Item = &LogRecord> {
     topic.partitions.iter().flat_map(|partition| &partition.records)
 }
 
-/// Counts the partitions that have been written to, in one topic or in all.
-pub fn partitions_used(run: QueryInput<'_>, only: Option<&str>) -> usize {
-    let topics = run.snapshot.topics.iter().filter(|topic| only.is_none_or(|name| *topic.name == *name));
+/// Counts the partitions of a topic that have been written to.
+pub fn partitions_used(run: QueryInput<'_>, name: &str) -> usize {
+    let topics = run.snapshot.topics.iter().filter(|topic| *topic.name == *name);
     topics.flat_map(|topic| &topic.partitions).filter(|partition| partition.log_end_offset > 0).count()
 }
 
@@ -22,13 +22,6 @@ pub fn partitions_used(run: QueryInput<'_>, only: Option<&str>) -> usize {
 pub fn share(run: QueryInput<'_>, topic: &str, partition: u32) -> Option<Fraction> {
     let offsets = state::topic(run.snapshot, topic)?.partitions.iter().map(|partition| partition.log_end_offset);
     Some(Fraction(offsets.clone().nth(partition as usize).unwrap_or(0), offsets.sum()))
-}
-
-/// The topics that hold records, not counting internal topics or transaction markers.
-pub fn topics_with_records(run: QueryInput<'_>) -> Vec<String> {
-    let has_data = |topic: &&TopicSnapshot| entries(topic).any(|entry| state::marker(entry).is_none());
-    let topics = run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
-    topics.filter(has_data).map(|topic| topic.name.to_string()).collect()
 }
 
 /// Where the matching records are, such as `orders-1@2`, in log order.
@@ -59,19 +52,13 @@ pub fn lines(run: QueryInput<'_>, partition: &str, from: u64) -> Option<Vec<Stri
     Some(records.iter().filter(|entry| entry.offset >= from).map(line).collect())
 }
 
-/// Counts the records with a key in a partition such as `balances-0`.
-pub fn records_of_key(run: QueryInput<'_>, partition: &str, key: &str) -> Option<usize> {
-    Some(state::partition(run.snapshot, partition)?.records.iter().filter(|entry| has_key(&entry.record, key)).count())
-}
-
-/// The value that a key ends up with if whole partitions are read in `order`, or else in ascending order.
+/// The value that a key ends up with if whole partitions are read in `order`.
 /// It is `Some(None)` after a tombstone, or if the key has no record.
-pub fn latest_value<'a>(run: QueryInput<'a>, topic: &str, order: Option<&[u32]>, key: &str) -> Option<Option<&'a str>> {
+pub fn latest_value<'a>(run: QueryInput<'a>, topic: &str, order: &[u32], key: &str) -> Option<Option<&'a str>> {
     let partitions = &state::topic(run.snapshot, topic)?.partitions;
-    let ascending: Vec<u32> = (0..partitions.len() as u32).collect();
     let last_in =
         |number: &u32| partitions.get(*number as usize)?.records.iter().rfind(|entry| has_key(&entry.record, key));
-    Some(order.unwrap_or(&ascending).iter().rev().find_map(last_in).and_then(|entry| entry.record.value.as_deref()))
+    Some(order.iter().rev().find_map(last_in).and_then(|entry| entry.record.value.as_deref()))
 }
 
 /// The latest value of one key or of all, in each partition of a topic. Sorted, without tombstones.

@@ -8,7 +8,6 @@ use engine::{Command, Duration, Event, InputError, Observer, Scenario, Simulatio
 use serde::Deserialize;
 use slices::{at_once, pause, pause_at_entry};
 
-use super::events::Filter;
 use super::{QueryInput, Source};
 
 /// A command that runs at a set time.
@@ -128,21 +127,4 @@ impl Source for Recording {
     fn lookup(&self, broker: u32, topic: &str, partition: u32, offset: u64) -> Option<Lookup> {
         self.simulation.lookup(broker, topic, partition, offset)
     }
-}
-
-/// The time of the first matching event up to `until`. The run stops there and records nothing.
-pub async fn find_event(
-    scenario: &Scenario,
-    commands: &[Planned],
-    until: Duration,
-    filter: Filter<'_>,
-) -> Result<Option<Time>, InputError> {
-    let mut found = None;
-    let mut search = |_: &Simulation, events: &mut Vec<Event>| {
-        found = filter.first_in(events);
-        events.clear();
-        found.is_none()
-    };
-    Recording::start(scenario)?.play(commands, until, &mut search).await?;
-    Ok(found)
 }

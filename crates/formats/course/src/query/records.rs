@@ -73,11 +73,6 @@ pub fn only_key(run: QueryInput<'_>) -> Option<&str> {
     keys.all(|key| key == first).then_some(first)
 }
 
-/// How many partition numbers a key was sent to.
-pub fn partitions_of_key(run: QueryInput<'_>, key: &str) -> usize {
-    BTreeSet::from_iter(sent(run, None).filter(|sent| has_key(sent.record, key)).map(|sent| sent.to.partition)).len()
-}
-
 /// The batches appended to a partition such as `clicks-2`, as `[records, bytes]`.
 pub fn batches(run: QueryInput<'_>, partition: &str) -> impl Iterator<Item = [u64; 2]> {
     run.events.iter().filter_map(move |event| match &event.kind {
@@ -86,12 +81,6 @@ pub fn batches(run: QueryInput<'_>, partition: &str) -> impl Iterator<Item = [u6
         }
         _ => None,
     })
-}
-
-/// Whether any of a producer's batches was acknowledged.
-pub fn any_acknowledged(run: QueryInput<'_>, name: &str) -> bool {
-    let mut kinds = run.events.iter().map(|event| &event.kind);
-    kinds.any(|kind| matches!(kind, EventKind::BatchAcknowledged { producer, .. } if **producer == *name))
 }
 
 /// The time, error and records of each failed send.

@@ -163,7 +163,7 @@ fn a_shipped_scenario_is_written_or_refused_with_the_field_at_fault() {
     };
     let names = ["key-to-partition", "one-key-two-libraries", "log-not-queue", "compaction", "try-overview"];
     assert_eq!(Vec::from_iter(names.into_iter().filter_map(|name| script(name).err())), [""; 0]);
-    assert!(script("fill-the-buffer-small").unwrap_err().contains("cluster.batch_time"));
+    assert!(script("fill-the-buffer-steady").unwrap_err().contains("cluster.batch_time"));
 }
 
 #[test]

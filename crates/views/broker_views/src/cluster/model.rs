@@ -158,7 +158,7 @@ impl<'a> Model<'a> {
             let (topic, number) = TopicPartition::split(id.strip_prefix("replica:")?.split('@').next()?)?;
             self.key(topic, number)
         };
-        let names = subject.selection.iter().chain(&subject.pointed).chain(&subject.named);
+        let names = subject.selection.iter().chain(&subject.named);
         let of_replicas = Vec::from_iter(names.filter_map(key_of_replica));
 
         let rank = |key: &PartitionKey| {
@@ -180,7 +180,7 @@ impl<'a> Model<'a> {
         !client.is_producer()
             || self.shows("producers")
             || self.run.last.consumers.is_empty()
-            || subject.pointed.iter().chain(&subject.selection).any(|id| *id == client.id)
+            || subject.selection.as_ref() == Some(&client.id)
     }
 
     pub fn session(&self, broker: u32) -> Option<&'a Timer> {

@@ -172,7 +172,7 @@ impl<'a> Model<'a> {
             || self.can_age()
             || subject.options.is_live
             || subject.may_adjust(&format!("topic.{config}"))
-            || subject.named.iter().chain(&subject.pointed).any(|name| name == item)
+            || subject.named.iter().any(|name| name == item)
     }
 
     /// The base offset of each deleted segment and why it went, oldest first.

@@ -51,7 +51,7 @@ impl Entry {
 impl Attention {
     pub fn new(input: &Input<'_>) -> Attention {
         let subject = input.subject;
-        let named = subject.selection.iter().chain(&subject.pointed).chain(&subject.named);
+        let named = subject.selection.iter().chain(&subject.named);
         let mut entries = Vec::new();
         if let Some(path) = &subject.path {
             entries.push(Entry::Item(ItemId::partition(&path.place.partition)));

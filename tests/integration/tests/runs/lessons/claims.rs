@@ -6,7 +6,7 @@ use course::claim;
 use serde_json::Value;
 
 /// The fields of a lesson file that hold text for the learner.
-const TEXT_FIELDS: [&str; 15] = [
+const TEXT_FIELDS: [&str; 14] = [
     "question",
     "intro",
     "takeaway",
@@ -15,7 +15,6 @@ const TEXT_FIELDS: [&str; 15] = [
     "heading",
     "caption",
     "label",
-    "after",
     "watch",
     "task",
     "text",
@@ -81,8 +80,6 @@ fn a_result_cannot_pass_as_a_constant() {
     ] {
         assert_eq!(lesson(text).len(), 1, "{text}");
     }
-    let declared = "intro = '{7 @constant:own}'\nconstant = [{ as = 'own', value = '7', reason = 'It is.' }]";
-    assert_eq!(flaws(declared).len(), 2);
 }
 
 fn flaws(text: &str) -> Vec<String> {
@@ -99,7 +96,6 @@ fn flaws(text: &str) -> Vec<String> {
             }
         }
     }
-    flaws.extend(file.get("constant").map(|_| "a shipped lesson declares no constants; add a check".to_owned()));
     flaws
 }
 
@@ -107,15 +103,15 @@ fn list<'a>(table: &'a Value, name: &str) -> &'a [Value] {
     table.get(name).and_then(Value::as_array).map_or(&[], Vec::as_slice)
 }
 
-/// The text fields of a table and of its acts, steps and predictions, each with the act that it belongs to.
+/// The text fields of a table and of its acts and steps, each with the act that it belongs to.
 fn texts<'a>(table: &'a Value, act: &'a Value) -> Vec<(&'static str, String, &'a Value)> {
     let is_lesson_title = |field: &str| field == "title" && table.get("act").is_some_and(Value::is_array);
     let own = TEXT_FIELDS.into_iter().filter(|field| !is_lesson_title(field));
     let mut found: Vec<_> =
         own.filter_map(|field| Some((field, table.get(field)?.as_str()?.to_owned(), act))).collect();
     found.extend(list(table, "act").iter().flat_map(|act| texts(act, act)));
-    let parts = list(table, "step").iter().chain(list(table, "prediction"));
-    let parts = parts
+    let parts = list(table, "step")
+        .iter()
         .chain(list(table, "mistake"))
         .chain(["action", "goal", "question"].iter().filter_map(|name| table.get(name)));
     found.extend(table["callout"]["text"].as_str().map(|text| ("callout", text.to_owned(), act)));

@@ -63,5 +63,5 @@ fn prediction(id: String, choices: &[String], answer: usize) -> Prediction {
     let compute = Question::Given { choices: choices.to_vec(), answer: choices[answer].clone(), replies: Vec::new() };
     let question = String::new();
     let after = String::new();
-    Prediction { id, question, act: None, compute, commands: Vec::new(), after, follows: None }
+    Prediction { id, question, compute, commands: Vec::new(), after, follows: None }
 }
