@@ -36,6 +36,7 @@ mod journal;
 mod judgment;
 mod layers;
 mod made;
+mod move_ids;
 mod needs;
 mod opening;
 mod own;

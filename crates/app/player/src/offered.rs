@@ -6,7 +6,7 @@ use course::suggest;
 use course::template::replace_names;
 use messages::tr;
 use moves::actions::Verb;
-use picture::{Action, Area, Control, ControlKind, DropZone, Item, MoveId, MoveName, Picture, Segment};
+use picture::{Action, Area, Control, ControlKind, DropZone, Item, MoveId, Picture, Segment};
 use views::Press;
 
 /// The id suffix for the minus button of a plus/minus control. The plus button uses the control's own id.
@@ -16,8 +16,6 @@ const BACK: &str = "back";
 #[derive(Clone, Debug, PartialEq)]
 pub struct Offered {
     pub id: MoveId,
-    /// An alternative name that lesson files may use instead of the id, such as `Kill: Broker 1`.
-    pub alias: String,
     /// The label that the user sees. It is never compared with names in lesson files.
     pub label: String,
     /// The short label, such as "Kill". The full label for screen readers also includes the target: "Kill: Broker 1".
@@ -36,7 +34,7 @@ impl Offered {
 
 /// Returns the text of a button that belongs to an item or a countdown. For an icon button, returns the verb's label.
 fn button_words(control: &Control) -> Option<&str> {
-    let (ControlKind::Button(action, _), Some(MoveName { id, .. })) = (&control.kind, &control.name) else {
+    let (ControlKind::Button(action, _), Some(id)) = (&control.kind, &control.name) else {
         return None;
     };
     match (action, control.text()) {
@@ -52,16 +50,16 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
 
     // Only an action with a name can be written in a lesson file. A setting is named after its value.
     let mut all = Vec::new();
-    let mut add = |name: Option<MoveName>, label: &str, action: &Action, area: Area| {
+    let mut add = |name: Option<MoveId>, label: &str, action: &Action, area: Area| {
         let name = match action {
             Action::Refuse(_) | Action::Drag(_) | Action::Follow(_) => None,
-            Action::Set(setting, value) if setting != views::QUERY => Some(setting_name(setting, value)),
+            Action::Set(setting, value) if setting != views::QUERY => Some(MoveId::setting(setting, value)),
             _ => name,
         };
-        if let Some(MoveName { id, alias }) = name {
+        if let Some(id) = name {
             let control = picture.controls.iter().find(|control| control.area == area);
             let words = control.and_then(button_words).unwrap_or(label).to_owned();
-            all.push(Offered { id, alias, words, label: label.to_owned(), action: action.clone(), area });
+            all.push(Offered { id, words, label: label.to_owned(), action: action.clone(), area });
         }
     };
 
@@ -77,7 +75,12 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
             ControlKind::Stepper { less, more, .. } => {
                 for (sign, action) in [('-', less), ('+', more)] {
                     let Some(action) = action else { continue };
-                    add(name.clone().map(|name| step_name(name, sign)), &format!("{label} {sign}"), action, *area);
+                    add(
+                        name.clone().map(|id| if sign == '-' { id.with(BACK) } else { id }),
+                        &format!("{label} {sign}"),
+                        action,
+                        *area,
+                    );
                 }
             }
             ControlKind::Field { .. } | ControlKind::Libraries { .. } => {}
@@ -98,45 +101,29 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
                 (Action::Run(_) | Action::Insert(_), Some(label)) => label,
                 _ => tr!("Select" as "action"),
             };
-            add(Some(Press::CLICK.on(&item.id).titled(&item.id)), label, action, item.bounds());
+            add(Some(Press::CLICK.on(&item.id)), label, action, item.bounds());
         }
     }
     all
 }
 
-fn setting_name(setting: &str, value: &str) -> MoveName {
-    let id = MoveId::setting(setting, value);
-    MoveName { alias: id.to_string(), id }
+/// Returns the id of a control's entry. An entry without a target inherits the control's target.
+fn name_in_control(entry: &Segment, control: Option<&MoveId>) -> Option<MoveId> {
+    let id = entry.name.clone()?;
+    Some(match control.and_then(|control| control.target.as_deref()) {
+        Some(target) => id.on(target),
+        None => id,
+    })
 }
 
-fn step_name(stepper: MoveName, sign: char) -> MoveName {
-    let id = if sign == '-' { stepper.id.with(BACK) } else { stepper.id };
-    MoveName { id, alias: format!("{} {sign}", stepper.alias) }
+fn name_on_item(entry: &Segment, item: &str) -> Option<MoveId> {
+    Some(entry.name.clone()?.on(item))
 }
 
-/// Returns the name of a control's entry. An entry without a target inherits the control's target.
-fn name_in_control(entry: &Segment, control: Option<&MoveName>) -> Option<MoveName> {
-    let mut name = entry.name.clone()?;
-    let Some(control) = control else { return Some(name) };
-    if let Some(target) = &control.id.target {
-        name = name.on(target);
-    }
-    Some(name.titled(&control.alias))
-}
-
-fn name_on_item(entry: &Segment, item: &str) -> Option<MoveName> {
-    Some(entry.name.clone()?.on(item).titled(item))
-}
-
-/// Finds an action by its id or alias. An exact match is preferred to a prefix match.
+/// Finds an action by its id. A whole id is preferred to one whose value or target is left out.
 pub fn find_move<'a>(offers: &'a [Offered], written: &str) -> Option<&'a Offered> {
-    let first = |is_meant: &dyn Fn(&Offered) -> bool| offers.iter().find(|offer| is_meant(offer));
-    let is_whole_id = |offer: &Offered| offer.id.to_string().as_str() == written;
-    first(&|offer| offer.alias.eq_ignore_ascii_case(written))
-        .or_else(|| first(&|offer| continues(&offer.alias, written)))
-        .or_else(|| first(&is_whole_id))
-        .or_else(|| first(&|offer| offer.id.matches(written)))
-        .or_else(|| only_countdown(offers, written))
+    let whole = offers.iter().find(|offer| offer.id.to_string() == written);
+    whole.or_else(|| offers.iter().find(|offer| offer.id.matches(written)))
 }
 
 /// Like [`find_move`], but the name may contain facts of the picture, as in `kill@broker:{coordinator}`.
@@ -146,19 +133,6 @@ pub fn find_bound_move<'a>(picture: &Picture, offers: &'a [Offered], written: &s
             replace_names(written, &mut |name, _| picture.facts.get(name).map_or(name, String::as_str).to_owned());
         find_move(offers, &bound)
     })
-}
-
-/// Whether `name` is `start` followed by more words. For example, "Skip ahead: Session expires" continues "Skip ahead".
-fn continues(name: &str, start: &str) -> bool {
-    name.strip_prefix(start).is_some_and(|rest| rest.starts_with([':', ' ']))
-}
-
-/// Finds the "Skip ahead" action if there is only one. Its caption is ignored, because captions can be reworded.
-fn only_countdown<'a>(offers: &'a [Offered], written: &str) -> Option<&'a Offered> {
-    let mut skips = offers.iter().filter(|offer| matches!(offer.action, Action::Skip(_)));
-    let first = skips.next()?;
-    let is_unambiguous = skips.all(|other| other.action == first.action);
-    (is_unambiguous && continues(written, Press::SKIP.alias())).then_some(first)
 }
 
 /// Returns the error hint for an unknown move id: the most similar id, or a list of all ids. Click actions are listed
@@ -179,11 +153,10 @@ pub(crate) fn hint(offers: &[Offered], written: &str) -> String {
     }
 }
 
-/// Removes the buttons and menu entries that run commands, unless `kept` contains their id or a prefix of their alias.
+/// Removes the buttons and menu entries that run commands, unless `kept` contains their id.
 pub fn keep_buttons(picture: &mut Picture, kept: &[String]) {
-    let is_kept =
-        |name: MoveName| kept.iter().any(|written| name.id.matches(written) || name.alias.starts_with(written));
-    let stays = |name: Option<MoveName>, action: &Action| {
+    let is_kept = |id: MoveId| kept.iter().any(|written| id.matches(written));
+    let stays = |name: Option<MoveId>, action: &Action| {
         let runs_command =
             matches!(action, Action::Run(_) | Action::Insert(_) | Action::FindLibrary(_) | Action::Refuse(_));
         !runs_command || name.is_some_and(is_kept)

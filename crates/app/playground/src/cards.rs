@@ -101,7 +101,7 @@ pub enum Place {
 }
 
 fn has_verb(button: &Segment, verb: Verb) -> bool {
-    button.name.as_ref().is_some_and(|name| name.id.verb == verb.id())
+    button.name.as_ref().is_some_and(|name| name.verb == verb.id())
 }
 
 /// Whether the card stays open after this button is pressed, because the likely next action is on the same card.

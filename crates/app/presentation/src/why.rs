@@ -215,7 +215,7 @@ impl Why {
         if self.is_over || now >= timer.until || player.is_replaying() {
             return None;
         }
-        let countdown = Countdown { id: "", what: &[], alias: "", since: timer.since, until: timer.until };
+        let countdown = Countdown { id: "", what: &[], since: timer.since, until: timer.until };
         // A number stays on one line with its unit.
         let time = countdown.time_left(now).replace(' ', "\u{a0}");
         Some(Upcoming {

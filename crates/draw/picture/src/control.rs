@@ -8,7 +8,7 @@ use crate::font::{self, Face};
 use crate::geometry::Area;
 use crate::icon::Icon;
 use crate::item::Item;
-use crate::move_id::MoveName;
+use crate::move_id::MoveId;
 use crate::part::{Dash, Part, text};
 use crate::segment::Segment;
 
@@ -24,7 +24,7 @@ pub struct Control {
     /// What it is.
     pub kind: ControlKind,
     /// What files call it. A control that only changes a setting needs no name.
-    pub name: Option<MoveName>,
+    pub name: Option<MoveId>,
     /// It starts the run again with another topic, rather than altering the one on the brokers. Its edge is dashed.
     pub recreates_topic: bool,
     /// If it follows a text, how far it may move to the left where that text is set in our own font.
@@ -140,7 +140,7 @@ impl Control {
     }
 
     #[must_use]
-    pub fn named(self, name: impl Into<MoveName>) -> Control {
+    pub fn named(self, name: impl Into<MoveId>) -> Control {
         Control { name: Some(name.into()), ..self }
     }
 

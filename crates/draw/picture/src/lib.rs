@@ -36,7 +36,7 @@ pub use icon::Icon;
 pub use item::{Item, Motion, Omission, Statement, Token};
 pub use item_id::{ItemId, UnknownItem};
 pub use mirror::Mirror;
-pub use move_id::{MoveId, MoveName};
+pub use move_id::MoveId;
 pub use paragraph::Paragraph;
 pub use part::{Align, Dash, Part, Shape, Span, Stroke, Text, text};
 pub use picture::{DropZone, LegendEntry, Picture, Swatch};

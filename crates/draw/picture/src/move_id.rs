@@ -25,6 +25,11 @@ impl MoveId {
         MoveId::new(SET).with(&format!("{name}={value}"))
     }
 
+    /// Returns the verb of an id in a lesson file, such as `kill` for `kill@broker:1`.
+    pub fn verb_in(written: &str) -> &str {
+        written.split([':', '@']).next().unwrap_or(written)
+    }
+
     #[must_use]
     pub fn with(self, value: &str) -> MoveId {
         MoveId { value: Some(value.to_owned()), ..self }
@@ -61,28 +66,6 @@ impl fmt::Display for MoveId {
             None => out.write_str(self.verb)?,
         }
         self.target.as_ref().map_or(Ok(()), |target| write!(out, "@{target}"))
-    }
-}
-
-/// The two names by which lesson files can refer to a control: its id and its alias.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MoveName {
-    pub id: MoveId,
-    /// The label that the control had when it was first released. Lesson files may use it instead of the id.
-    pub alias: String,
-}
-
-impl MoveName {
-    /// Sets the target of the id, unless it already has one. See [`MoveId::on`].
-    #[must_use]
-    pub fn on(self, target: &str) -> MoveName {
-        MoveName { id: self.id.on(target), ..self }
-    }
-
-    /// Appends the target's title to the alias, as in "Kill: Broker 1".
-    #[must_use]
-    pub fn titled(self, title: &str) -> MoveName {
-        MoveName { alias: format!("{}: {title}", self.alias), ..self }
     }
 }
 

@@ -1,7 +1,7 @@
 //! A choice in a control, or an entry of a menu.
 
 use crate::action::Action;
-use crate::move_id::{MoveId, MoveName};
+use crate::move_id::MoveId;
 
 /// One choice of [`crate::ControlKind::Segments`], or an entry of a menu.
 #[derive(Clone, Debug, PartialEq)]
@@ -13,7 +13,7 @@ pub struct Segment {
     /// Whether it is the current choice.
     pub is_on: bool,
     /// The stable name by which lesson files refer to this entry. See [`crate::Control::name`].
-    pub name: Option<MoveName>,
+    pub name: Option<MoveId>,
     /// The label of a control and the label of one of its values. Set if this menu entry offers that value because the
     /// control did not fit.
     pub parts: Option<Box<[String; 2]>>,
@@ -25,7 +25,7 @@ impl Segment {
     }
 
     #[must_use]
-    pub fn named(self, name: impl Into<MoveName>) -> Segment {
+    pub fn named(self, name: impl Into<MoveId>) -> Segment {
         Segment { name: Some(name.into()), ..self }
     }
 
@@ -37,7 +37,7 @@ impl Segment {
     /// Returns the id that lesson files use for this entry. Without a `name`, the id is `SETTING=VALUE`.
     pub fn move_id(&self) -> Option<MoveId> {
         match (&self.name, &self.action) {
-            (Some(name), _) => Some(name.id.clone()),
+            (Some(name), _) => Some(name.clone()),
             (None, Action::Set(setting, value)) => Some(MoveId::setting(setting, value)),
             (None, _) => None,
         }

@@ -108,7 +108,7 @@ pub struct Act {
     /// Lets the learner run commands in the view, such as killing a broker.
     #[serde(default)]
     pub hands_on: bool,
-    /// Limits those commands to these move ids, such as `crash`, or to the aliases that start with one of these.
+    /// Limits those commands to these move ids, such as `crash`.
     #[serde(default)]
     pub buttons: Option<Vec<String>>,
     /// Configs that decide the result, such as `producer.acks`. They are shown with their current values.

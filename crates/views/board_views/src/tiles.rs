@@ -46,7 +46,7 @@ fn dragged_to(model: &Model<'_>, slot: Area, size: Size) -> Option<Area> {
 fn drop_zone(model: &Model<'_>, index: usize, cell: &Cell) -> DropZone {
     let tile = &model.puzzle.tiles[index];
     let bin = model.bin_id(cell.bin);
-    let name = Press::PLACE.with(&tile.name, &tile.name).on(bin).titled(bin);
+    let name = Press::PLACE.with(&tile.name).on(bin);
     let entry = Segment::new(words::placing(model, index, cell.bin), model.put(index, cell.bin)).named(name);
     DropZone { item: tile_id(tile), area: cell.area, entry }
 }

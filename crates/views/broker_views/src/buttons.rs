@@ -14,30 +14,18 @@ pub type Choice = (Verb, Message, Icon);
 pub const KILL: [Choice; 2] =
     [(Verb::Kill, msg!("Kill" as "action"), Icon::Bolt), (Verb::Start, msg!("Start" as "action"), Icon::Restart)];
 
-/// A button for the first of the choices that is offered. See [`Offers::button`]. `title` names the item in the current
-/// language, and is called once more in English for the button's alias.
-pub fn first_of(
-    offers: &Offers,
-    (item, title): (&str, &dyn Fn() -> String),
-    choices: &[Choice],
-    area: Area,
-) -> Option<Control> {
+/// A button for the first of the choices that is offered. See [`Offers::button`]. `title` names the item.
+pub fn first_of(offers: &Offers, (item, title): (&str, &str), choices: &[Choice], area: Area) -> Option<Control> {
     let verbs: Vec<Verb> = choices.iter().map(|(verb, ..)| *verb).collect();
     let (verb, action, words, icon) =
         choices.iter().find_map(|(verb, words, icon)| Some((*verb, offers.action(*verb)?, words.text(), *icon)))?;
-    let button = offers.button(item, &title(), &verbs)?;
+    let button = offers.button(item, title, &verbs)?;
 
     // The accessible name must contain the visible text. In English, the labels of the other verbs begin with it.
     let is_renamed = matches!(verb, Verb::Freeze | Verb::Unfreeze) || !Language::current().is_english();
-    let label = if is_renamed { tr!("{label}: {value}", label = words, value = title()) } else { button.label };
-    let press = match verb {
-        Verb::Freeze => Press::PAUSE,
-        Verb::Unfreeze => Press::RESUME,
-        _ => Press::of(verb),
-    };
-    let name = press.on(item).titled(&Language::ENGLISH.within(title));
+    let label = if is_renamed { tr!("{label}: {value}", label = words, value = title) } else { button.label };
     let kind = ControlKind::Button(action, ButtonStyle::text(words, ButtonVariant::Plain));
-    let mut button = Control::new(button.id, label, kind).named(name).at(area);
+    let mut button = Control::new(button.id, label, kind).named(Press::of(verb).on(item)).at(area);
 
     // A translation may be too long for an area that holds the English word.
     let has_room = area.width > ICON_WIDTH && button.natural_width() <= area.width + 0.5;

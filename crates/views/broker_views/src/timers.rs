@@ -14,7 +14,7 @@ pub struct Wait {
 
 impl Wait {
     pub fn countdown<'a>(self, id: &'a str, what: &'a [&'a str]) -> Countdown<'a> {
-        Countdown { id, what, alias: what.first().unwrap_or(&""), since: self.since, until: self.until }
+        Countdown { id, what, since: self.since, until: self.until }
     }
 }
 

@@ -425,8 +425,7 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
         names.retain(|other| *other != name(source));
         let entry = |name: String| {
             let label = input.subject.label(&name);
-            Segment::new(tr!("Show {name}", name = label), Action::Focus(name.clone()))
-                .named(Press::FOCUS_ON.with(&name, label))
+            Segment::new(tr!("Show {name}", name = label), Action::Focus(name.clone())).named(Press::FOCUS.with(&name))
         };
         names.into_iter().take(MENU_MAX).map(entry).collect::<Vec<_>>()
     };

@@ -60,8 +60,7 @@ pub fn above_routine(own: Outcome, input: &Input<'_>) -> Outcome {
     if input.leading().is_some_and(is_routine) { own.pinned() } else { own }
 }
 
-/// Returns the countdown of an explanation, for a picture that does not draw it on the timer's owner. Its alias is in
-/// the language of the explanation.
+/// Returns the countdown of an explanation, for a picture that does not draw it on the timer's owner.
 pub fn countdown(explanation: &Explanation) -> Option<Wait> {
     let next = explanation.next.as_ref()?;
     let id = match (&next.timer.owner, next.timer.kind) {
@@ -75,6 +74,5 @@ pub fn countdown(explanation: &Explanation) -> Option<Wait> {
     };
     let mut wait = Wait::on_owner(&next.timer, id);
     wait.what[0].clone_from(&next.event);
-    wait.alias.clone_from(&next.event);
     Some(wait)
 }

@@ -103,11 +103,11 @@ fn chooser(all: &[Application], shown: &Application) -> Option<Control> {
     let entry = |other: &Application| {
         let instance = &other.instances[0].name;
         let topics = format!("{} to {}", units::list(&other.inputs), other.output);
-        let name = Press::FOCUS.with(instance, &topics);
+        let name = Press::FOCUS.with(instance);
         Segment::new(topics, Action::Focus(instance.clone())).named(name).chosen(std::ptr::eq(other, shown))
     };
     let kind = ControlKind::Menu(all.iter().map(entry).collect(), ButtonStyle::default());
-    (all.len() > 1).then(|| Control::new("application", "Application", kind).named(Press::APPLICATION_MENU))
+    (all.len() > 1).then(|| Control::new("application", "Application", kind))
 }
 
 fn body(chain: &[Model<'_>], all: &[Application]) -> (Picture, Outcome) {

@@ -7,15 +7,7 @@ use crate::{Press, Subject};
 /// Whether the current lesson step allows this action on at least one item, such as a broker or a client.
 pub fn is_listed(subject: &Subject, verb: Verb) -> bool {
     let press = Press::of(verb);
-    let is_named = |start: &str| {
-        let is_control = match verb {
-            Verb::AddPartition => Press::PARTITION_COUNT.begins(start),
-            Verb::AddConsumer => Press::PLUS_CONSUMER.alias().starts_with(start),
-            _ => false,
-        };
-        is_control || press.alias().starts_with(start) || press.begins(start)
-    };
-    subject.options.buttons.as_ref().is_none_or(|listed| listed.iter().any(|start| is_named(start)))
+    subject.options.buttons.as_ref().is_none_or(|listed| listed.iter().any(|written| press.begins(written)))
 }
 
 /// Whether the current lesson step restricts the user to a list of allowed actions.

@@ -22,8 +22,6 @@ pub struct Countdown<'a> {
     pub id: &'a str,
     /// What will happen, longest wording first, such as "B's session expires". It is followed by "in 31 s".
     pub what: &'a [&'a str],
-    /// The English words by which lesson files refer to its "Skip ahead" button. Usually the longest wording.
-    pub alias: &'a str,
     pub since: Time,
     pub until: Time,
 }
@@ -36,8 +34,6 @@ pub struct Wait {
     pub id: String,
     /// What will happen, longest wording first.
     pub what: Vec<String>,
-    /// See [`Countdown::alias`].
-    pub alias: String,
     pub since: Time,
     pub until: Time,
 }
@@ -45,33 +41,20 @@ pub struct Wait {
 impl Wait {
     /// For a countdown that is drawn on the timer's owner.
     pub fn on_owner(timer: &Timer, id: String) -> Wait {
-        let wait = Wait {
-            kind: timer.kind,
-            id,
-            what: Vec::new(),
-            alias: String::new(),
-            since: timer.since,
-            until: timer.until,
-        };
-        wait.worded(&|| explain::countdown::on_owner(timer.kind).into_iter().map(str::to_owned).collect())
+        let what = explain::countdown::on_owner(timer.kind).into_iter().map(str::to_owned).collect();
+        Wait { kind: timer.kind, id, what, since: timer.since, until: timer.until }
     }
 
     /// For a countdown that stands apart from its owner, and so names it.
     pub fn naming(timer: &Timer, id: String, owner: &str) -> Wait {
-        Wait::on_owner(timer, id).worded(&|| explain::countdown::naming(timer.kind, owner).into())
-    }
-
-    /// Replaces its wordings. The longest of them, in English, becomes its alias.
-    #[must_use]
-    pub fn worded(self, what: &dyn Fn() -> Vec<String>) -> Wait {
-        let alias = Language::ENGLISH.within(what).into_iter().next().unwrap_or_default();
-        Wait { what: what(), alias, ..self }
+        let what = explain::countdown::naming(timer.kind, owner).into();
+        Wait { kind: timer.kind, id, what, since: timer.since, until: timer.until }
     }
 
     /// Calls `read` with its countdown.
     pub fn with_countdown<T>(&self, read: impl FnOnce(&Countdown<'_>) -> T) -> T {
         let what = Vec::from_iter(self.what.iter().map(String::as_str));
-        read(&Countdown { id: &self.id, what: &what, alias: &self.alias, since: self.since, until: self.until })
+        read(&Countdown { id: &self.id, what: &what, since: self.since, until: self.until })
     }
 
     /// See [`Countdown::draw`].
@@ -152,7 +135,7 @@ impl Countdown<'_> {
     pub fn skip(&self, input: &Input<'_>, text: &str) -> Option<Control> {
         let kind = ControlKind::Button(Action::Skip(self.until.0), ButtonStyle::text(text, ButtonVariant::Link));
         let what = self.what.first()?;
-        let name = Press::SKIP.with(self.id, self.alias).titled(self.alias);
+        let name = Press::SKIP.with(self.id);
         (input.subject.may_adjust("commands") && input.now.0 + SKIP_MIN <= self.until.0).then(|| {
             Control::new(format!("skip:{}", self.id), tr!("Skip ahead: {event}", event = what), kind).named(name)
         })

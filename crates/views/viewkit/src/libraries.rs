@@ -47,7 +47,7 @@ pub fn producer_entries(state: State<'_>, producer: &str) -> Vec<Segment> {
     let current = partitioner::client(&spec.client).map_or(spec.client.as_str(), |client| client.id);
     let entry = |(id, label): (&str, &str)| {
         let action = click::run(&switch_producer(&spec, id));
-        Segment::new(label, action).named(Press::USE_LIBRARY.with(id, id)).chosen(current == id)
+        Segment::new(label, action).named(Press::USE_LIBRARY.with(id)).chosen(current == id)
     };
     choices(current).map(entry).collect()
 }

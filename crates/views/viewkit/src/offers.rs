@@ -13,7 +13,6 @@ pub type Menu = Vec<Segment>;
 pub struct Offers {
     offers: Vec<Offer>,
     target: Option<String>,
-    english_title: Option<String>,
 }
 
 /// A menu entry with the usual label and name of a verb.
@@ -38,19 +37,13 @@ impl Offers {
 
     /// Actions that a view offers even in a lesson that allows no other commands.
     pub fn always(offers: Vec<Offer>) -> Offers {
-        Offers { offers, target: None, english_title: None }
+        Offers { offers, target: None }
     }
 
     /// Names the thing that the buttons act on, where they are drawn on another item.
     #[must_use]
     pub fn on(self, target: ItemId) -> Offers {
         Offers { target: Some(target.into()), ..self }
-    }
-
-    /// Gives the thing's title in English, for the aliases of buttons whose title is translated.
-    #[must_use]
-    pub fn in_english(self, title: String) -> Offers {
-        Offers { english_title: Some(title), ..self }
     }
 
     pub fn action(&self, verb: Verb) -> Option<Action> {
@@ -69,8 +62,7 @@ impl Offers {
         let variant = if verb == Verb::Commit { ButtonVariant::Primary } else { ButtonVariant::Plain };
         let kind = ControlKind::Button(action, ButtonStyle::text(verb.label(), variant));
         let id = format!("{item}/{}", verbs[0].id());
-        let english = self.english_title.as_deref().unwrap_or(title);
-        let name = Press::of(verb).on(self.target.as_deref().unwrap_or(item)).titled(english);
+        let name = Press::of(verb).on(self.target.as_deref().unwrap_or(item));
         Some(Control::new(id, tr!("{label}: {value}", label = verb.label(), value = title), kind).named(name))
     }
 

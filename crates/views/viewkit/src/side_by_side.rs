@@ -46,8 +46,7 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
         picture
     };
     let whole = input.size.area();
-    let name_runs = || why::run_titles(input);
-    let titles = name_runs();
+    let titles = why::run_titles(input);
     let mut picture = Picture::new(input.size);
 
     // If there is enough space, show all runs in rows or columns.
@@ -89,8 +88,7 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
     let mut row = row.inset(8.0, 2.0);
     row.width -= width_taken(&buttons, whole);
     picture.controls.splice(0..0, buttons);
-    let aliases = Language::ENGLISH.within(|| labels(&name_runs(), row));
-    picture.controls.push(switch(&labels(&titles, row), &aliases, shown).at(row));
+    picture.controls.push(switch(&labels(&titles, row), shown).at(row));
     picture
 }
 
@@ -258,18 +256,18 @@ fn insert(whole: &mut Picture, part: Picture, area: Area, side: usize, title: &s
 
 /// Returns the labels for the switch between runs: their titles if these fit, and otherwise their numbers.
 fn labels(titles: &[String], area: Area) -> Vec<String> {
-    if switch(titles, titles, 0).natural_width() <= area.width {
+    if switch(titles, 0).natural_width() <= area.width {
         return titles.to_vec();
     }
     (1..=titles.len()).map(|number| tr!("Run {number}")).collect()
 }
 
-fn switch(labels: &[String], aliases: &[String], shown: usize) -> Control {
+fn switch(labels: &[String], shown: usize) -> Control {
     let segment = |side: usize| {
         let action = Action::Show(SHOWN_RUN.to_owned(), side.to_string());
-        let name = Press::SHOW_RUN.with(&(side + 1).to_string(), &aliases[side]);
+        let name = Press::SHOW_RUN.with(&(side + 1).to_string());
         Segment::new(&labels[side], action).named(name).chosen(side == shown)
     };
     let kind = ControlKind::Segments((0..labels.len()).map(segment).collect());
-    Control::new(SHOWN_RUN, tr!("Run" as "simulation run"), kind).named(Press::RUN_CHOICES)
+    Control::new(SHOWN_RUN, tr!("Run" as "simulation run"), kind)
 }

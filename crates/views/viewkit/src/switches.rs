@@ -101,8 +101,7 @@ pub fn place(picture: &mut Picture, switches: &[Control], last: Option<Control>,
     let arrange = |shown: usize| -> Vec<Control> {
         let (shown, hidden) = switches.split_at(shown);
         let kind = ControlKind::Menu(hidden.iter().flat_map(entries).collect(), ButtonStyle::icon(Icon::More));
-        let menu =
-            (!hidden.is_empty()).then(|| Control::new("options", tr!("More options"), kind).named(Press::OPTIONS_MENU));
+        let menu = (!hidden.is_empty()).then(|| Control::new("options", tr!("More options"), kind));
         shown.iter().cloned().chain(menu).chain(last.clone()).collect()
     };
     let mut arrangements = (1..=switches.len()).rev().map(arrange);
@@ -158,12 +157,9 @@ fn entries(control: &Control) -> Vec<Segment> {
     }
 }
 
-/// One value of a switch, after the switch's own label and alias.
+/// One value of a switch, after the switch's own label.
 fn choice_entry(control: &Control, mut value: Segment) -> Segment {
     let label = tr!("{label}: {value}", label = control.label, value = value.label);
     value.parts = Some(Box::new([control.label.clone(), std::mem::replace(&mut value.label, label)]));
-    if let (Some(switch), Some(name)) = (&control.name, &mut value.name) {
-        name.alias = format!("{}: {}", switch.alias, name.alias);
-    }
     value
 }

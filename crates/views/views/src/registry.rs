@@ -223,7 +223,7 @@ impl View {
         if self.is_translated() { wanted } else { Language::ENGLISH }
     }
 
-    /// Draws it; `None` if it is not installed yet. The facts and the aliases of moves are English in any language.
+    /// Draws it; `None` if it is not installed yet. The facts are English in any language.
     pub fn draw(self, input: &Input<'_>) -> Option<Picture> {
         let code = self.definition()?;
         let marked = |input: &Input<'_>| faults::marked(input, &|input| self.draw_with(code, input));

@@ -9,11 +9,11 @@ use engine::{InputError, Scenario, Time, limits};
 use slices::at_once;
 use views::View;
 
-use super::layers;
 use super::opening::Opening;
 use super::proof::WAIT_MAX;
 use super::runner::LessonRunner;
 use super::script::{self, new_player};
+use super::{layers, move_ids};
 use crate::player::Player;
 
 /// Records that a step may wait for. A step is simulated in one go, so more would freeze the page.
@@ -26,7 +26,7 @@ impl Opening {
     /// The start of an own lesson or scenario.
     ///
     /// # Errors
-    /// The file names an unknown scenario, view or layer, its settings do not fit, or a step runs too long.
+    /// The file names an unknown scenario, view, layer or move, its settings do not fit, or a step runs too long.
     pub fn of_own(own: &OwnLesson, shipped: Shipped<'_>) -> Result<Opening, FileError> {
         let mut lesson = Lesson::clone(&own.lesson);
         let mut scenarios = BTreeMap::new();
@@ -42,6 +42,7 @@ impl Opening {
                 None => shipped(&act.scenario).map_err(|error| locate(error.at("scenario")))?,
             };
             check_act(act, &scenario).map_err(locate)?;
+            move_ids::check_act(act).map_err(locate)?;
 
             // An act that names no view gets one that suits its commands. Its layers must exist in that view.
             if act.view.is_none() && !act.steps.is_empty() {

@@ -101,7 +101,7 @@ fn action_label(action: &str) -> Option<String> {
         None if is(Press::USE_LIBRARY) => return Some(variation::value_label("client", value).to_owned()),
         None if is(Press::CLICK) || verb.is_empty() => tr!("Select" as "action"),
         None if is(Press::SEND_KEYLESS) => tr!("Send without a key"),
-        None if is(Press::SERIALIZER) => tr!("Serializer"),
+        None if is(Press::SERIALIZE) => tr!("Serializer"),
         None if is(Press::CREATE_TOPIC) => tr!("Create a topic"),
         None if is(Press::ADD_GROUP) => tr!("Add a consumer group"),
         None if is(Press::ADD_KEYED_PRODUCER) => tr!("Send records with keys"),

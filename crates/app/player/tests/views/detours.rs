@@ -42,7 +42,7 @@ fn state((runner, player): &Open) -> impl PartialEq + use<> {
 fn changes((runner, player): &mut Open) -> Vec<(String, Action)> {
     let offers = offered(&player.picture(LAPTOP).expect("the view is loaded"))
         .into_iter()
-        .map(|offer| (offer.alias, offer.action));
+        .map(|offer| (offer.id.to_string(), offer.action));
     let mut all: Vec<_> =
         offers.filter(|(_, it)| matches!(it, Action::Run(_) | Action::Insert(_) | Action::Set(..))).collect();
     for control in runner.controls().into_iter().take(2) {

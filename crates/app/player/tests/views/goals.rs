@@ -30,7 +30,7 @@ fn rest((runner, player): &mut Open) -> GoalPage {
 
 fn press(open: &mut Open, name: &str) -> GoalPage {
     let offers = offered(&open.1.picture(LAPTOP).expect("the view is loaded"));
-    let offer = offers.iter().find(|offer| offer.alias.starts_with(name)).unwrap_or_else(|| panic!("{offers:?}"));
+    let offer = player::find_move(&offers, name).unwrap_or_else(|| panic!("{offers:?}"));
     open.0.perform(&mut open.1, &offer.action).expect("the action is accepted");
     rest(open)
 }
@@ -39,11 +39,11 @@ fn press(open: &mut Open, name: &str) -> GoalPage {
 fn a_mistake_gets_its_reply_and_another_way_than_the_solution_counts() {
     let mut open = open(FILE);
     assert!(!rest(&mut open).has_acted && open.0.page(&open.1).text.is_empty());
-    let goal = press(&mut open, "Kill: broker:2");
+    let goal = press(&mut open, "kill@broker:2");
     assert_eq!((goal.state, goal.reply.unwrap().text.as_str()), (GoalState::Open, "That was the follower."));
     assert_eq!(open.0.take_events(), []);
     open.0.try_again(&mut open.1);
-    assert_eq!(press(&mut open, "Stop: broker:1").state, GoalState::Met);
+    assert_eq!(press(&mut open, "stop@broker:1").state, GoalState::Met);
     let page = open.0.page(&open.1);
     assert!(page.text.starts_with("Broker 2 had") && page.is_finished && !page.has_diverged, "{page:?}");
 }
@@ -51,10 +51,10 @@ fn a_mistake_gets_its_reply_and_another_way_than_the_solution_counts() {
 #[test]
 fn a_long_attempt_is_noticed_and_can_still_succeed() {
     let mut open = at_step("two-sends-one-crash", "split-anyway");
-    let moves = ["Send fare", "Abort", "Send fare", "Send payout", "Commit", "Send fare"];
+    let moves = ["send:fares", "abort", "send:fares", "send:driver-payouts", "commit", "send:fares"];
     assert_eq!(moves.map(|name| press(&mut open, name).is_astray), [false, false, false, false, false, true]);
-    press(&mut open, "Commit");
-    assert_eq!(press(&mut open, "Crash").state, GoalState::Met);
+    press(&mut open, "commit");
+    assert_eq!(press(&mut open, "crash").state, GoalState::Met);
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn the_hint_points_at_a_control_and_show_me_starts_afresh() {
     let mut open = open(FILE);
     open.0.hint(&mut open.1);
     assert!(open.1.picture(LAPTOP).unwrap().item("hint").is_some());
-    press(&mut open, "Kill: broker:2");
+    press(&mut open, "kill@broker:2");
     open.0.advance(&mut open.1);
     assert_eq!(open.0.page(&open.1).next.as_deref(), Some("Skip to the result"));
     assert_eq!((rest(&mut open).state, open.1.timeline(0).commands().len()), (GoalState::Shown, 1));
@@ -80,14 +80,14 @@ fn a_result_after_the_deadline_does_not_count() {
     let mut open = open(&FILE.replace("play =", "within = '15 s'\nplay ="));
     open.0.toggle_play(&mut open.1);
     assert!(rest(&mut open).is_late);
-    assert_eq!(press(&mut open, "Kill: broker:1").state, GoalState::Open);
+    assert_eq!(press(&mut open, "kill@broker:1").state, GoalState::Open);
 }
 
 #[test]
 fn the_explanation_has_the_numbers_of_the_learners_run() {
     let mut open = at_step("share-the-work", "too-many");
     for _ in 0..3 {
-        press(&mut open, "Add a consumer");
+        press(&mut open, "add-consumer");
     }
     open.0.set(&mut open.1, "partitions", "10").unwrap();
     assert_eq!(rest(&mut open).state, GoalState::Met);
@@ -105,7 +105,7 @@ fn an_alias_opens_the_result_and_is_reported() {
 #[test]
 fn a_link_resumes_an_attempt() {
     let mut open = open(FILE);
-    let goal = press(&mut open, "Kill: broker:2");
+    let goal = press(&mut open, "kill@broker:2");
     let saved = Some((open.1.timeline(0).commands().to_vec(), open.1.timeline(0).moment()));
     let resumed = rest(&mut LessonRunner::open(Opening { saved, ..opening(FILE) }).unwrap());
     // A link has the run, and not the moves that led to it.
@@ -119,7 +119,7 @@ fn killing_the_leader_by_hand_counts_as_the_button_and_another_kill_is_a_detour(
         + "[[step]]\ncaption = 'Dead.'\naction = { commands = [{ do = 'kill_broker', broker = 1 }], run_to = '20 s' }";
     for (broker, caption, is_detour) in [(1, "Dead.", false), (2, "Broker 1 had", true)] {
         let mut open = open(&text);
-        press(&mut open, &format!("Kill: broker:{broker}"));
+        press(&mut open, &format!("kill@broker:{broker}"));
         let page = open.0.page(&open.1);
         assert!(page.text.starts_with(caption) && page.has_diverged == is_detour, "{page:?}");
     }
@@ -149,7 +149,7 @@ fn check_finds_a_menu_entry_that_an_earlier_step_did_not_offer() {
         [[step]]
         caption = "B polls again."
         action = { label = "Stop", run_to = "10 s", commands = [{ do = "stop_poll", consumer = "B" }] }
-        goal = { task = "Resume B", hint = "Select B.", needs = { unread = "0" }, solution = ["Resume polling: consumer:B"], play = "2 s", within = "4 s" }
+        goal = { task = "Resume B", hint = "Select B.", needs = { unread = "0" }, solution = ["resume-polling@consumer:B"], play = "2 s", within = "4 s" }
     "#;
     assert_eq!(check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems, []);
 }
@@ -158,14 +158,13 @@ fn check_finds_a_menu_entry_that_an_earlier_step_did_not_offer() {
 fn check_reports_a_goal_that_is_free_unreachable_or_loose() {
     let problems = |text: &str| check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems;
     assert_eq!(problems(FILE), []);
-    assert_eq!(problems(&FILE.replace("kill@", "Kill: ")), [], "with the released labels");
     let script = "script = [{ at = '4 min', command = { do = 'kill_broker', broker = 1 } }]\ntopic = [";
     for (from, to, message, line) in [
         ("topic = [", script, "met without any action", "[step.goal]"),
         ("15 s", "1 s", "does not meet the goal", "solution"),
-        ("kill@broker:1", "Kil: broker:1", "has no control", "solution"),
-        ("heading =", "buttons = ['Stop']\nheading =", "The learner has no control", "solution"),
-        ("kill@broker:2", "Stop: broker:1", "mistake meets the goal", "[[step.goal.mistake]]"),
+        ("kill@broker:1", "kill@broker:9", "has no control", "solution"),
+        ("heading =", "buttons = ['stop']\nheading =", "The learner has no control", "solution"),
+        ("kill@broker:2", "stop@broker:1", "mistake meets the goal", "[[step.goal.mistake]]"),
         (r#"keys = ["a", "b"], every = "1 s""#, "rate = 100000", "the limit is", "[step.goal]"),
         ("needs =", "#", "does not say when it is met", "[step.goal]"),
     ] {

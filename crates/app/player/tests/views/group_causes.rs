@@ -123,11 +123,3 @@ fn markers_are_no_backlog() {
         assert_eq!(figure(&format!("{view} at=10s until=10s"), story).facts["backlog"], "2", "{view}");
     }
 }
-
-#[test]
-fn a_skip_button_keeps_its_released_label() {
-    let mut player = player_at(&scenario("poll-timeout"), View::Consumer, 12_000);
-    let picture = player.picture(LAPTOP).expect("the view draws");
-    let offers = player::offered(&picture);
-    assert!(player::find_move(&offers, "Skip ahead: The poll interval expires").is_some());
-}

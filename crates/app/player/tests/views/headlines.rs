@@ -27,7 +27,7 @@ impl Goal {
 
     fn press(&mut self, name: &str) -> Rc<Picture> {
         let offers = offered(&self.1.picture(LAPTOP).expect("the view draws"));
-        self.perform(&offers.iter().find(|offer| offer.alias.starts_with(name)).expect(name).action)
+        self.perform(&player::find_move(&offers, name).expect(name).action)
     }
 
     fn perform(&mut self, action: &Action) -> Rc<Picture> {
@@ -77,7 +77,7 @@ fn a_crashed_consumer_is_not_keeping_up() {
 
 #[test]
 fn a_rewind_without_a_group_marks_the_repeats() {
-    let picture = Goal::open("log-not-queue", "rebuilt").press("Rewind: billing");
+    let picture = Goal::open("log-not-queue", "rebuilt").press("rewind@consumer:billing");
     assert_line(&picture, &["reader", "records"], ("read-again billing 5", Tone::Ink));
     assert!(picture.items.iter().any(|item| item.id.starts_with("duplicates:")));
 }

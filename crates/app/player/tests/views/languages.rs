@@ -98,28 +98,13 @@ fn names(player: &Player) -> BTreeSet<String> {
 /// Returns everything that lesson files and programs read, apart from the facts.
 fn identifiers(picture: &Picture) -> Vec<String> {
     let items = picture.items.iter().map(|it| format!("{} {:?} {:?} {:?}", it.id, it.names, it.claims, it.omissions));
-    let offers = player::offered(picture).into_iter().map(|it| format!("{} {} {:?}", it.id, it.alias, it.action));
+    let offers = player::offered(picture)
+        .into_iter()
+        .map(|it| format!("{} {:?} {:?}", it.id, it.action, views::click::commands(&it.action)));
     items.chain(offers).chain(picture.controls.iter().map(|control| control.id.clone())).collect()
 }
 
-/// Returns the alias of each move, by the move's id and the control or item that offers it.
-fn aliases(picture: &Picture) -> BTreeMap<String, &str> {
-    let mut names = Vec::new();
-    for control in &picture.controls {
-        names.push((&control.id, &control.name));
-        if let ControlKind::Menu(entries, _) | ControlKind::Segments(entries) = &control.kind {
-            names.extend(entries.iter().map(|entry| (&control.id, &entry.name)));
-        }
-    }
-    for item in &picture.items {
-        names.extend(item.menu.iter().map(|entry| (&item.id, &entry.name)));
-    }
-    names.extend(picture.drops.iter().map(|zone| (&zone.item, &zone.entry.name)));
-    let named = names.into_iter().filter_map(|(owner, name)| Some((owner, name.as_ref()?)));
-    named.map(|(owner, name)| (format!("{} in {owner}", name.id), name.alias.as_str())).collect()
-}
-
-/// Describes each fact and alias that is not the same in both pictures.
+/// Describes each fact that is not the same in both pictures.
 fn differences(english: &Picture, translated: &Picture) -> Vec<String> {
     let mut faults = Vec::new();
     for name in BTreeSet::from_iter(english.facts.keys().chain(translated.facts.keys())) {
@@ -127,13 +112,6 @@ fn differences(english: &Picture, translated: &Picture) -> Vec<String> {
         let found = translated.facts.get(name);
         if found != expected {
             faults.push(format!("the fact {name} is {found:?}, but {expected:?} in English"));
-        }
-    }
-    let english_aliases = aliases(english);
-    for (place, found) in aliases(translated) {
-        // Longer text can push a button out of the picture or into a menu, so not every move is in the same place.
-        if let Some(expected) = english_aliases.get(&place).filter(|expected| **expected != found) {
-            faults.push(format!("the alias of {place} is {found:?}, but {expected:?} in English"));
         }
     }
     if english.headline().is_some() && translated.translated_headline.is_none() {

@@ -1,4 +1,4 @@
-//! Tests that lesson files refer to controls by id or by a stable alias, never by the displayed label.
+//! Tests that lesson files refer to controls by id, never by the displayed label.
 
 use std::rc::Rc;
 
@@ -38,7 +38,7 @@ fn reworded(picture: &Picture) -> Picture {
     picture
 }
 
-/// Asserts that every control can be found by its id, and that no id or alias depends on a label.
+/// Asserts that every control can be found by its id, and that no id depends on a label.
 pub fn check(picture: &Picture) {
     let offers = offered(picture);
     let of_controls = picture.controls.iter().flat_map(|control| control.actions());
@@ -48,52 +48,29 @@ pub fn check(picture: &Picture) {
         let id = offer.unwrap_or_else(|| panic!("the control for {action:?} has no name")).id.to_string();
         assert!(find_move(&offers, &id).is_some_and(|found| found.id.matches(&id)), "{id} finds another move");
     }
-    let names = |offer: Offered| (offer.id, offer.alias, offer.action);
+    let names = |offer: Offered| (offer.id, offer.action);
     assert!(offered(&reworded(picture)).into_iter().map(names).eq(offers.into_iter().map(names)));
 }
 
 #[test]
-fn released_labels_still_name_their_moves_after_rewording() {
-    let offers = offered(&reworded(&first_picture(FILE)));
-    for (written, id) in [
-        ("Kill: Broker 2", "kill@broker:2"),
-        ("kill: broker 2", "kill@broker:2"),
-        ("Kill: broker:2", "kill@broker:2"),
-        ("Freeze: broker:1", "freeze@broker:1"),
-        ("Send", "send@producer:shop"),
-        ("send", "send@producer:shop"),
-        ("Click: broker:1", "click@broker:1"),
-    ] {
+fn a_move_is_found_by_its_id_and_not_by_its_label() {
+    let offers = offered(&first_picture(FILE));
+    for (written, id) in [("kill@broker:2", "kill@broker:2"), ("send", "send@producer:shop")] {
         assert_eq!(find_move(&offers, written).expect(written).id.to_string(), id);
     }
-    assert_eq!(find_move(&offers, "Reworded"), None);
+    assert_eq!(find_move(&offers, "Kill: Broker 2"), None);
 }
 
 #[test]
-fn a_list_of_buttons_keeps_the_same_moves_by_id_and_by_alias_after_rewording() {
-    let picture = reworded(&first_picture(FILE));
+fn a_list_of_buttons_keeps_the_moves_that_match_an_id() {
     let kept = |written: &str| -> Vec<String> {
-        let mut picture = picture.clone();
+        let mut picture = Picture::clone(&first_picture(FILE));
         keep_buttons(&mut picture, &[written.to_owned()]);
         let commands = offered(&picture).into_iter().filter(|offer| matches!(offer.action, Action::Run(_)));
         commands.map(|offer| offer.id.to_string()).collect()
     };
-    assert_eq!(kept("Stop:"), ["stop@broker:1", "stop@broker:2"]);
-    assert_eq!(kept("stop"), kept("Stop:"));
+    assert_eq!(kept("stop"), ["stop@broker:1", "stop@broker:2"]);
     assert_eq!(kept("stop@broker:2"), ["stop@broker:2"]);
-    assert!(kept("Reworded").is_empty());
-}
-
-#[test]
-fn a_countdown_is_found_after_its_caption_has_changed() {
-    let skip = |until: u64| {
-        let name = views::Press::SKIP.with(&until.to_string(), "").titled("A new caption");
-        Segment::new("Skip", Action::Skip(until)).named(name).into_button("skip")
-    };
-    let offers = offered(&Picture { controls: vec![skip(1), skip(2)], ..Picture::default() });
-    assert_eq!(find_move(&offers[..1], "Skip ahead: Session expires"), Some(&offers[0]));
-    assert_eq!(find_move(&offers, "Skip ahead: Session expires"), None);
-    assert_eq!(find_move(&offers, "skip:2"), Some(&offers[1]));
 }
 
 #[test]
@@ -101,15 +78,36 @@ fn a_goal_can_be_written_with_ids_and_an_error_lists_them() {
     let problems = |text: &str| check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems;
     let text = FILE.replace("heading =", "buttons = ['kill']\nheading =");
     assert_eq!(problems(&text), []);
-    let report = format!("{:?}", problems(&text.replace("kill@broker:1", "Pull the plug")));
+    let report = format!("{:?}", problems(&text.replace("kill@broker:1", "tombstone")));
     assert!(report.contains("kill@broker:1") && report.contains("kill@broker:2"), "{report}");
+}
+
+#[test]
+fn a_file_that_names_a_move_by_its_label_does_not_open() {
+    let later_step = |action: &str| format!("{FILE}\n[[step]]\ncaption = 'Later.'\naction = {{ {action} }}");
+    for text in [
+        FILE.replace("layers =", "buttons = ['Kill: Broker 2']\nlayers ="),
+        FILE.replace("heading =", "buttons = ['Kill: Broker 2']\nheading ="),
+        FILE.replace("kill@broker:1", "Kill: Broker 2"),
+        FILE.replace("kill@broker:2", "Kill: Broker 2"),
+        later_step("run_to = '1 min', by_hand = ['Kill: Broker 2']"),
+        later_step("run_to = '1 min', press = 'Kill: Broker 2'"),
+    ] {
+        let problems = check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems;
+        let [problem] = &problems[..] else { panic!("{problems:?}") };
+        assert!(problem.message.contains("\"Kill: Broker 2\" is not a move id."), "{problem:?}");
+        assert!(format!("{problem:?}").contains("kill, stop, start"), "{problem:?}");
+        assert_eq!(problem.line, text.lines().position(|line| line.contains("Kill: Broker 2")).map(|index| index + 1));
+        let own = OwnLesson::read("mine", text.as_bytes()).expect("the file is valid");
+        assert!(Opening::of_own(&own, &|name| Ok(scenario(name))).is_err());
+    }
 }
 
 #[test]
 fn an_id_in_by_hand_counts_as_the_button() {
     let scene = FILE.split("[step.goal]").next().unwrap().replace("layers =", "hands_on = true\nlayers =");
     let text = scene + "[[step]]\ncaption = 'Later.'\naction = { run_to = '5 s', by_hand = ['stop@broker:2'] }";
-    for (pressed, step) in [("Stop: broker:2", 2), ("Stop: broker:1", 1)] {
+    for (pressed, step) in [("stop@broker:2", 2), ("stop@broker:1", 1)] {
         let (mut runner, mut player) = open(&text);
         let offers = offered(&player.picture(LAPTOP).unwrap());
         runner.perform(&mut player, &find_move(&offers, pressed).unwrap().action).unwrap();

@@ -291,7 +291,7 @@ fn a_used_button_keeps_its_place() {
 fn a_setting_in_the_card_has_no_other_control() {
     let Learner { mut runner, mut player, .. } = Learner::new(FILE);
     let has_switch = |player: &mut Player| {
-        offered(&player.picture(LAPTOP).unwrap()).iter().any(|offer| offer.alias.starts_with("producer.acks="))
+        offered(&player.picture(LAPTOP).unwrap()).iter().any(|offer| offer.id.to_string().starts_with("producer.acks="))
     };
     assert!(runner.is_in_card("producer.acks") && !has_switch(&mut player));
     assert!(runner.panel_controls(&player).is_empty());

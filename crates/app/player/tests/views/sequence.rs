@@ -151,7 +151,7 @@ fn a_crashed_producer_leaves_a_countdown_and_can_be_restarted() {
     let mut player = commit_at(2_950);
     let picture = click(&mut player, "Crash fare-writer-7 here");
     labelled(&picture, "The transaction will abort. fare-writer-7 is down. The transaction is never committed");
-    labelled(&picture, "The transaction times out in");
+    labelled(&picture, "Transaction aborts in");
     let picture = click(&mut player, "Restart fare-writer-7 here");
     labelled(&picture, "Crash fare-writer-7 here");
     assert_eq!(picture.tone_of("countdown"), None);

@@ -86,7 +86,7 @@ fn library_buttons(used: &[String], switch: &dyn Fn(&str) -> Vec<Command>) -> Ve
     let Some(first) = used.first().and_then(|id| partitioner::client(id)) else { return Vec::new() };
     let button = |(id, label): (&str, &str)| {
         let action = click::run(&switch(id));
-        Segment::new(label, action).named(Press::USE_LIBRARY.with(id, id)).chosen(used.iter().all(|it| it == id))
+        Segment::new(label, action).named(Press::USE_LIBRARY.with(id)).chosen(used.iter().all(|it| it == id))
     };
     views::libraries::choices(first.id).map(button).collect()
 }

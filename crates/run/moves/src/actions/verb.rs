@@ -178,11 +178,4 @@ impl Verb {
     pub fn label(self) -> &'static str {
         self.message().text()
     }
-
-    /// Returns the label that lesson files may use instead of the id. If you reword a button, this function must still
-    /// return the label that was released.
-    pub fn alias(self) -> &'static str {
-        let is_released = self as usize <= Verb::Throttle as usize;
-        if is_released { self.message().english() } else { self.id() }
-    }
 }

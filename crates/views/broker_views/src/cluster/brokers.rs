@@ -67,7 +67,7 @@ pub fn faults(model: &Model<'_>, broker: &BrokerSnapshot) -> Vec<Fault> {
 fn place_button(
     picture: &mut Picture,
     offers: &Offers,
-    names: (&str, &dyn Fn() -> String),
+    names: (&str, &str),
     (choices, width): (&[Choice], f32),
     row: Area,
 ) -> Area {
@@ -113,11 +113,10 @@ fn draw_frame(picture: &mut Picture, model: &Model<'_>, layout: &Layout, rack: (
     let is_configured = model.brokers.iter().any(|broker| broker.state.rack.as_deref() == name);
     let known = if is_configured { name } else { None };
     let id = rack_id(name);
-    let title = || known.map_or(name.unwrap_or(tr!("No rack")).to_owned(), |rack| tr!("Rack {rack}"));
+    let title = known.map_or(name.unwrap_or(tr!("No rack")).to_owned(), |rack| tr!("Rack {rack}"));
     let offers = Offers::of(model.input, |state| known.map(|name| actions::rack(state, name)).unwrap_or_default());
     let row = place_button(picture, &offers, (&id, &title), (&FAIL, 76.0), row);
     let font = Font::bold(if row.height > 30.0 && row.width > 120.0 { font_size::HEADING } else { font_size::SMALL });
-    let title = title();
     let item = Item::new(&id).with(body).with(font.left(row, &[title.as_str(), name.unwrap_or(tr!("none" as "rack"))]));
     let label = trn!(count, "{title}: {count} broker", "{title}: {count} brokers");
     picture.add(offers.attach(item).named(id, Tone::Ink).label(label));

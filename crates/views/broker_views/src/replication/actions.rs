@@ -94,11 +94,8 @@ fn throttle(model: &Model<'_>) -> Option<Control> {
         let rate = megabytes.checked_mul(1_000_000)?;
         let action = Offers::of(model.input, |state| vec![actions::throttle(state, rate)]).action(Verb::Throttle)?;
         let value = megabytes.to_string();
-        let entry = if is_narrow {
-            Segment::new(format!("{value} MB/s"), action).named(Press::THROTTLE_WITH_UNIT.with(&value, &value))
-        } else {
-            Segment::new(&value, action).named(Press::THROTTLE.with(&value, &value))
-        };
+        let label = if is_narrow { format!("{value} MB/s") } else { value.clone() };
+        let entry = Segment::new(label, action).named(Press::of(Verb::Throttle).with(&value));
         Some(entry.chosen(current == Some(rate)))
     };
     let rates = megabytes.iter().copied().filter_map(segment).collect();
@@ -106,9 +103,8 @@ fn throttle(model: &Model<'_>) -> Option<Control> {
     // A narrow header has no room for the rates side by side.
     Some(if is_narrow {
         Control::new("throttle", tr!("Throttle"), ControlKind::Menu(rates, picture::ButtonStyle::default()))
-            .named(Press::THROTTLE_MENU)
     } else {
-        Control::new("throttle", tr!("Throttle in MB/s"), ControlKind::Segments(rates)).named(Press::THROTTLE_CHOICES)
+        Control::new("throttle", tr!("Throttle in MB/s"), ControlKind::Segments(rates))
     })
 }
 
@@ -129,7 +125,7 @@ pub fn of_minimum(model: &Model<'_>) -> Menu {
         let set = BTreeMap::from([(CONFIG.to_owned(), value.clone())]);
         let topic = Some(model.survey.partition.topic.to_string());
         let action = click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]);
-        Segment::new(tr!("Set min.insync.replicas={value}"), action).named(Press::SET_MIN_ISR.with(&value, &value))
+        Segment::new(tr!("Set min.insync.replicas={value}"), action).named(Press::SET_MIN_ISR.with(&value))
     };
     let is_offered = model.has_buttons() && !may_switch_minimum(model);
     let highest = if is_offered { model.state.map_or(0, |state| state.replicas.len()) } else { 0 };
@@ -157,7 +153,7 @@ pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
             spec.configs.insert("acks".to_owned(), acks.to_owned());
             let commands = [Command::Crash { client: spec.name.clone() }, Command::Producer(spec)];
             let entry = Segment::new(tr!("Restart with acks={acks}"), click::run(&commands));
-            menu.push(entry.named(Press::RESTART_WITH_ACKS.with(acks, acks)));
+            menu.push(entry.named(Press::RESTART_WITH_ACKS.with(acks)));
         }
     }
     menu

@@ -38,7 +38,7 @@ pub fn draw_button(picture: &mut Picture, card: &Card, area: Area, width: f32) -
         Area::new(area.right() - width, area.y - 3.0, width, 21.0)
     };
     let name = card.producer().unwrap_or_else(|| card.id.clone());
-    let Some(button) = buttons::first_of(&card.offers, (&card.id, &|| name.clone()), &SEND, place) else { return 0.0 };
+    let Some(button) = buttons::first_of(&card.offers, (&card.id, &name), &SEND, place) else { return 0.0 };
     picture.controls.push(button);
     width
 }

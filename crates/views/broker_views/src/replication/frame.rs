@@ -103,7 +103,7 @@ fn draw_name(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let [less, more] = actions::neighbors(model);
     let stepper = |value: &String| {
         let kind = ControlKind::Stepper { value: value.clone(), less: less.clone(), more: more.clone() };
-        Control::new("partition", tr!("Shown partition"), kind).named(Press::REPLICATION_PARTITION)
+        Control::new("partition", tr!("Shown partition"), kind).named(Press::NEXT_PARTITION)
     };
     let stepper = names.iter().map(stepper).find(|stepper| stepper.natural_width() <= area.width);
 

@@ -74,7 +74,7 @@ fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, a
         ((0..count).map(|index| tray.row(index, count, 3.0)).collect(), rest)
     };
     let id = ItemId::Broker(replica.id).to_string();
-    let title = || tr!("Broker {broker}", broker = replica.id);
+    let title = tr!("Broker {broker}", broker = replica.id);
     let before = picture.controls.len();
     for (choices, place) in [&KILL[..], pause_choices(replica)].into_iter().zip(places) {
         picture.controls.extend(buttons::first_of(offers, (&id, &title), choices, place));

@@ -130,7 +130,7 @@ fn draw_broker(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, brok
         inner.split_right(if area.width >= 150.0 { 52.0 } else { buttons::ICON_WIDTH }, gap::TIGHT)
     };
     let place = Area::around(place.center(), if place.width >= 52.0 { 52.0 } else { buttons::ICON_WIDTH }, 26.0);
-    if let Some(button) = buttons::first_of(&offers, (&id, &|| title.clone()), &buttons::KILL, place) {
+    if let Some(button) = buttons::first_of(&offers, (&id, &title), &buttons::KILL, place) {
         picture.controls.push(button);
         inner = rest;
     }

@@ -52,12 +52,12 @@ pub fn buttons(model: &Model<'_>) -> Vec<Control> {
     if model.query == Query::Compaction && model.has_policy("compact") {
         let entry = |key: &str| {
             let entry = Segment::new(format!("Send a tombstone for {key}"), send(model, key, None)?);
-            Some(entry.named(Press::TOMBSTONE_FOR.with(key, key)))
+            Some(entry.named(Press::of(Verb::Tombstone).with(key)))
         };
         let entries: Vec<Segment> = live_keys(model).into_iter().filter_map(entry).collect();
         if !entries.is_empty() {
             let kind = ControlKind::Menu(entries, ButtonStyle::default());
-            buttons.push(Control::new("tombstone", "Delete key", kind).named(Press::TOMBSTONE_MENU.on(&model.id())));
+            buttons.push(Control::new("tombstone", "Delete key", kind).named(Press::MENU.on(&model.id())));
         }
     }
     buttons
@@ -98,8 +98,8 @@ fn all(model: &Model<'_>) -> Menu {
         Some(Segment::new(label, action?).named(press.on(&model.id())))
     };
     let all = [
-        entry(Press::ROLL, "Roll", roll),
-        entry(Press::CLEAN, "Clean", clean),
+        entry(Press::of(Verb::Roll), "Roll", roll),
+        entry(Press::of(Verb::Clean), "Clean", clean),
         entry(Press::ENABLE_COMPACTION, "Enable compaction", enable),
         entry(Press::of(Verb::Send), "Send", write),
     ];

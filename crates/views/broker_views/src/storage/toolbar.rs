@@ -96,7 +96,7 @@ fn pictures(model: &Model<'_>) -> Control {
         segment(Press::SHOW_RETENTION, "Retention", Query::Retention),
         segment(Press::SHOW_COMPACTION, "Compaction", Query::Compaction),
     ];
-    Control::new("picture", "Picture", ControlKind::Segments(segments)).named(Press::PICTURE_CHOICES)
+    Control::new("picture", "Picture", ControlKind::Segments(segments))
 }
 
 /// Returns the controls other than the picture selector, most important first.
@@ -112,7 +112,7 @@ fn tools(model: &Model<'_>) -> Vec<Control> {
     if less.is_some() || more.is_some() {
         let value = model.run.brief_partition(model.log.partition);
         let stepper = Control::new("partition", "Partition", ControlKind::Stepper { value, less, more });
-        tools.push(stepper.named(Press::STORAGE_PARTITION));
+        tools.push(stepper.named(Press::NEXT_PARTITION));
     }
     let topics = model.run.snapshot.user_topics();
     let names: Vec<&str> = topics.map(|topic| &*topic.name).collect();

@@ -46,7 +46,7 @@ fn countdown<'a>(model: &Model<'_>, id: &'a str) -> Option<Countdown<'a>> {
         Some((time, _)) => (*time, &["The oldest records expire", "Records expire", "Expiry"]),
         None => (Time(oldest(model)?.0.saturating_add(timeout)), &["Records may expire", "May expire"]),
     };
-    (until > now).then_some(Countdown { id, what, alias: what[0], since: Time(until.0.saturating_sub(timeout)), until })
+    (until > now).then_some(Countdown { id, what, since: Time(until.0.saturating_sub(timeout)), until })
 }
 
 /// In microseconds. librdkafka takes 0 for no limit.

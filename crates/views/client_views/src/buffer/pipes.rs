@@ -146,7 +146,7 @@ fn card_button(model: &Model<'_>, pipe: &Pipe, area: Area) -> Option<Control> {
     let thread = model.id("thread");
     let button = Control::new(id, pipe.card_label, ControlKind::button(action));
     let place = Area::around(point(area.center().x, area.y + PIPE_Y + 34.0), button.natural_width(), 28.0);
-    Some(button.named(Press::CLICK.on(&thread).titled(&thread)).at(place))
+    Some(button.named(Press::CLICK.on(&thread)).at(place))
 }
 
 /// Places the stepper of a pipe's setting, and returns the room that is left for the pipe's words.

@@ -211,8 +211,7 @@ fn remedy(picture: &mut Picture, model: &Model<'_>, area: Area) -> bool {
             // away.
             let known = Input { shows_future: true, ..*model.input };
             let controls = picture.controls.len();
-            Countdown { id: &id, what: &[&what, "Timeout"], alias: &what, since: call.since, until }
-                .draw(picture, &known, area);
+            Countdown { id: &id, what: &[&what, "Timeout"], since: call.since, until }.draw(picture, &known, area);
             if !model.input.shows_future {
                 picture.controls.truncate(controls);
             }

@@ -139,12 +139,10 @@ fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Are
 /// Draws what the producer waits for at the right end of `room`: new metadata, or else the end of `linger.ms`.
 fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
     let refresh = model.now.and_then(|now| topic::metadata_refresh(model.run, now, &model.topic));
-    let event = msg!("linger.ms ends" as "countdown");
-    let what = [event.text(), tr!("Sent" as "countdown")];
+    let what = [tr!("linger.ms ends" as "countdown"), tr!("Sent" as "countdown")];
     let lingering = if model.phase == SendPhase::Sent { model.batch } else { None };
-    let linger = lingering.and_then(|batch| {
-        Some(Countdown { id: "linger", what: &what, alias: event.english(), since: batch.opened, until: batch.due? })
-    });
+    let linger = lingering
+        .and_then(|batch| Some(Countdown { id: "linger", what: &what, since: batch.opened, until: batch.due? }));
     // Shortened, the topic's name could be taken for that of another.
     let has_others = model.source.producer.metadata.len() > 1;
     let name = Font::BODY_BOLD.width(model.topic.name) + gap::LARGE;
@@ -202,17 +200,14 @@ pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
     let common = [Encoding::Utf8, current, Encoding::Int32, Encoding::Json];
     let mut segments: Vec<Segment> = Vec::new();
     for (encoding, action) in common.iter().filter_map(|wanted| all.iter().find(|(other, _)| other == wanted)) {
-        let is_json = *encoding == Encoding::Json;
-        let (label, alias) =
-            if is_json { ("JSON", "JSON") } else { (descriptions::encoding(*encoding), encoding.name()) };
+        let label = if *encoding == Encoding::Json { "JSON" } else { descriptions::encoding(*encoding) };
         if segments.len() < 2 && segments.iter().all(|segment| segment.action != *action) {
-            let name = Press::SERIALIZER.with(&encoding.id(), alias);
+            let name = Press::SERIALIZE.with(&encoding.id());
             segments.push(Segment::new(label, action.clone()).named(name).chosen(*encoding == current));
         }
     }
     let is_choice = segments.len() == 2;
-    let mut control = Control::new("key_encoding", tr!("Serializer"), ControlKind::Segments(segments))
-        .named(Press::SERIALIZER_CHOICES);
+    let mut control = Control::new("key_encoding", tr!("Serializer"), ControlKind::Segments(segments));
     control.area = Area::around(area.center(), control.natural_width(), area.height);
     (is_choice && control.area.width <= area.width).then_some(control)
 }

@@ -67,8 +67,7 @@ impl Sending {
         let keyless = self.keyless.action(Verb::Send).map(|action| {
             let id = format!("{item}/send-keyless");
             let label = tr!("{label}: {value}", label = KEYLESS, value = title);
-            Control::new(id, label, ControlKind::Button(action, style))
-                .named(Press::SEND_KEYLESS.on(item).titled(title))
+            Control::new(id, label, ControlKind::Button(action, style)).named(Press::SEND_KEYLESS.on(item))
         });
         send.map(|send| Control { id: format!("{item}/send"), ..send }).into_iter().chain(keyless).collect()
     }

@@ -136,7 +136,7 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let titles = [tr!("Turn it into bytes"), tr!("Serialize"), tr!("Bytes")].map(str::to_owned);
     let mut item = station(model, layout, SendPhase::Bytes, "serializer", &titles);
     for (encoding, action) in header::encodings(model).into_iter().filter(|(it, _)| Some(*it) != model.encoding()) {
-        let name = Press::SERIALIZE_AS.with(&encoding.id(), encoding.name());
+        let name = Press::SERIALIZE.with(&encoding.id());
         let label = tr!("Serialize as {encoding}", encoding = descriptions::encoding(encoding));
         item = item.offers(Segment::new(label, action).named(name));
     }

@@ -322,7 +322,6 @@ fn single_fetches(input: &Input<'_>, broker: &BrokerSnapshot) -> usize {
 
 /// Places a broker's buttons at the right end of `row`, and returns the rest of the row.
 fn place_buttons(picture: &mut Picture, offers: &Offers, broker: u32, buttons: &[&[Verb]], row: Area) -> Area {
-    let offers = offers.clone().in_english(Language::ENGLISH.within(|| title(broker)));
     offers.place(picture, (&ItemId::Broker(broker).to_string(), &title(broker)), buttons, row, 60.0)
 }
 

@@ -164,7 +164,7 @@ impl Card {
         // The body shows a notice or the details. A countdown that has no body offers to skip ahead in the menu.
         match (client.wait, &client.notice) {
             (Some(wait), _) if input.subject.may_adjust("commands") && !has_body && input.now < wait.until => {
-                let name = Press::SKIP.with(&wait.id, "");
+                let name = Press::SKIP.with(&wait.id);
                 item = item.offers(Segment::new(tr!("Skip ahead"), Action::Skip(wait.until.0)).named(name));
             }
             (None, Some(notice)) if has_body => {

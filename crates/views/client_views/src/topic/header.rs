@@ -160,14 +160,14 @@ fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
     let target = ItemId::topic(topic.name).to_string();
 
     // The buttons that add clients appear in different places, depending on the layout.
-    let add_producer = |label: &str, press: Press| {
+    let add_producer = |label: &str| {
         let kind = ControlKind::button(offers.action(Verb::AddProducer)?);
-        Some(Control::new("add-producer", label, kind).named(press.on(&target)))
+        Some(Control::new("add-producer", label, kind).named(Press::of(Verb::AddProducer).on(&target)))
     };
     let add_consumer = |variant: ButtonVariant| {
         let kind =
             ControlKind::Button(offers.action(Verb::AddConsumer)?, ButtonStyle { variant, ..Default::default() });
-        Some(Control::new("add-consumer", tr!("+ Consumer"), kind).named(Press::PLUS_CONSUMER.on(&target)))
+        Some(Control::new("add-consumer", tr!("+ Consumer"), kind).named(Press::of(Verb::AddConsumer).on(&target)))
     };
 
     // A stacked layout has no client columns, so those buttons go in this heading, or in a menu if space is short.
@@ -178,10 +178,10 @@ fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
     if let more @ Some(_) = offers.action(Verb::AddPartition) {
         if !layout.is_beside && room.width >= 560.0 && controls.is_empty() {
             controls.extend(add_consumer(ButtonVariant::Plain));
-            controls.extend(add_producer(tr!("+ Producer"), Press::PLUS_PRODUCER));
+            controls.extend(add_producer(tr!("+ Producer")));
         } else if !layout.is_beside {
             let kind = ControlKind::Menu(offers.menu(), ButtonStyle::default());
-            controls.push(Control::new("add", tr!("Add"), kind).named(Press::ADD_MENU.on(&target)));
+            controls.push(Control::new("add", tr!("Add"), kind).named(Press::MENU.on(&target)));
         }
         controls.extend(is_listed(model.input.subject, Verb::AddPartition).then(|| stepper(model, more, room.width)));
     }
@@ -196,11 +196,7 @@ fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
 
     // In the side-by-side layout, each client column has its own button.
     if let Some(heading) = producers {
-        let add = if heading.width >= 195.0 {
-            add_producer(tr!("+ Producer"), Press::PLUS_PRODUCER)
-        } else {
-            add_producer(tr!("+ Add"), Press::PLUS_PRODUCER_BRIEF)
-        };
+        let add = add_producer(if heading.width >= 195.0 { tr!("+ Producer") } else { tr!("+ Add") });
         let mut line = line_of(*heading);
         add.into_iter().for_each(|add| logs::place_right(picture, &mut line, 80.0, add));
         heading.width = line.width;

@@ -193,16 +193,11 @@ fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>,
         .split_left(if model.layers.hashing { 0.0 } else { slot.width }, gap::LARGE)
         .1;
     // Translators: Describes a partition, and becomes {event} in "{event} in {time}".
-    let event = msg!("Unused until a producer refreshes its metadata");
-    let what =
-        &[event.text(), tr!("Unused until the metadata refresh"), tr!("Metadata refresh"), tr!("Refresh" as "event")];
+    let event = tr!("Unused until a producer refreshes its metadata");
+    let what = &[event, tr!("Unused until the metadata refresh"), tr!("Metadata refresh"), tr!("Refresh" as "event")];
     if area.width >= 130.0 {
         let line = Area::around(area.center(), area.width, area.height.clamp(18.0, 26.0));
-        Countdown { id: &id, what, alias: event.english(), since: wait.since, until: wait.until }.draw(
-            picture,
-            &model.input,
-            line,
-        );
+        Countdown { id: &id, what, since: wait.since, until: wait.until }.draw(picture, &model.input, line);
     }
 }
 

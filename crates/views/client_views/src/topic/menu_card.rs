@@ -20,8 +20,7 @@ pub fn place_more(picture: &mut Picture, input: &Input<'_>, (item, title): (&str
     }
     let style = ButtonStyle { variant: ButtonVariant::Link, ..ButtonStyle::icon(Icon::More) };
     let kind = ControlKind::Button(Action::Select(item.to_owned()), style);
-    let button =
-        Control::new(format!("{item}/more"), tr!("More: {title}"), kind).named(Press::CLICK.on(item).titled(item));
+    let button = Control::new(format!("{item}/more"), tr!("More: {title}"), kind).named(Press::CLICK.on(item));
     let area;
     (area, *line) = line.split_right(button.natural_width(), 0.0);
     picture.controls.push(button.at(Area::around(area.center(), area.width, area.height.min(24.0))));
@@ -69,7 +68,7 @@ pub fn place_controls(
         let current = entries.iter().find(|entry| entry.is_on).map_or(tr!("Library"), |entry| &entry.label);
         let style = ButtonStyle::text(current, ButtonVariant::Plain);
         Control::new(format!("{id}/library"), tr!("Library: {name}"), ControlKind::Menu(entries, style))
-            .named(Press::ACTIONS_MENU.on(&id))
+            .named(Press::MENU.on(&id))
     });
 
     // A producer that cannot send offers the way out instead.

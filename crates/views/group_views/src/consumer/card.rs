@@ -46,8 +46,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     };
     let size = if is_roomy { font_size::HEADING } else { font_size::BODY };
     let title = Font::bold(size).text(head.at(0.0, 0.5), &member.title).fit(head.width * 0.6);
-    let english_title = Language::ENGLISH.within(|| Roster::title_of(model.input.subject.label(member.name)));
-    let offers = Offers::of(&model.input, |state| actions::consumer(state, member.name)).in_english(english_title);
+    let offers = Offers::of(&model.input, |state| actions::consumer(state, member.name));
     let beside = head.split_left(title.width(), 0.0).1;
     let buttons = controls::buttons(model.input.subject);
     let beside = offers.place(picture, (&id, &member.title), &buttons, beside, HEART_WIDTH);

@@ -92,23 +92,21 @@ fn add_consumer(model: &Model<'_>) -> Option<Control> {
 
 /// Returns a menu that moves the focus to another group, or to a consumer that may be hidden.
 fn chooser(model: &Model<'_>) -> Option<Control> {
-    let entry = |name: &str, label: &dyn Fn() -> String| {
-        let alias = Language::ENGLISH.within(label);
-        Segment::new(label(), Action::Focus(name.to_owned())).named(Press::FOCUS.with(name, &alias))
-    };
+    let entry =
+        |name: &str, label: String| Segment::new(label, Action::Focus(name.to_owned())).named(Press::FOCUS.with(name));
     let groups = model.groups.iter().filter(|group| **group != model.group).take(CHOICES_MAX);
-    let mut entries: Vec<_> = groups.map(|group| entry(group, &|| tr!("Group {group}"))).collect();
+    let mut entries: Vec<_> = groups.map(|group| entry(group, tr!("Group {group}"))).collect();
     if model.members.len() > 2 {
         let title = |name: &str| Roster::title_of(model.input.subject.label(name));
         let members = model.members[1..].iter().take(CHOICES_MAX);
-        entries.extend(members.map(|member| entry(member.name, &|| title(member.name))));
+        entries.extend(members.map(|member| entry(member.name, title(member.name))));
     }
     // List partitions only if there is one group, because focusing a partition also selects the first group that reads
     // it.
     if model.logs.len() > 2 && model.groups.len() == 1 {
         let names = model.logs[1..].iter().filter(|log| log.exists).map(|log| log.partition.to_string());
-        entries.extend(names.take(CHOICES_MAX).map(|name| entry(&name, &|| name.clone())));
+        entries.extend(names.take(CHOICES_MAX).map(|name| entry(&name, name.clone())));
     }
     let kind = (!entries.is_empty()).then(|| ControlKind::Menu(entries, ButtonStyle::default()))?;
-    Some(Control::new("show", tr!("Show" as "setting"), kind).named(Press::FOCUS_CHOICES.about("consumer")))
+    Some(Control::new("show", tr!("Show" as "setting"), kind))
 }

@@ -25,7 +25,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut a
     // A session timeout or the initial rebalance delay takes the whole area.
     let session = timers.iter().copied().find(|it| matches!(it.kind, TimerKind::Session | TimerKind::OldSession));
     if let Some(timer) = session.or_else(|| initial_delay(model, member)) {
-        return countdown(picture, model, timer, format!("session:{}", member.name), area);
+        return Wait::on_owner(timer, format!("session:{}", member.name)).draw(picture, input, area);
     }
     if !member.state.is_alive() || member.state == ConsumerState::Frozen {
         return;
@@ -42,22 +42,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut a
     // The remaining part shows what the consumer is waiting for, or else its next commit.
     let line = Area::around(area.center(), area.width, area.height.min(TWO_LINES_FROM));
     if let Some(timer) = timers.iter().find(|it| matches!(it.kind, TimerKind::PollInterval | TimerKind::PollCheck)) {
-        countdown(picture, model, timer, format!("poll:{}", member.name), line);
+        Wait::on_owner(timer, format!("poll:{}", member.name)).draw(picture, input, line);
     } else if let Some(wait) = awaited(model, member) {
         wait.draw(picture, input, line);
     } else {
         picture.add(commit(input.now, member, area).inside(ItemId::consumer(member.name)));
     }
-}
-
-fn countdown(picture: &mut Picture, model: &Model<'_>, timer: &Timer, id: String, area: Area) {
-    let released_label = match timer.kind {
-        TimerKind::Session => "Its session expires",
-        TimerKind::OldSession => "Its old session expires",
-        TimerKind::InitialDelay => "The initial delay ends",
-        _ => "The poll interval expires",
-    };
-    Wait { alias: released_label.to_owned(), ..Wait::on_owner(timer, id) }.draw(picture, &model.input, area);
 }
 
 fn initial_delay<'a>(model: &Model<'a>, member: &Member<'_>) -> Option<&'a Timer> {
@@ -77,8 +67,7 @@ fn awaited(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
         return None;
     }
     let wait = situation::countdown(&leading)?;
-    let english = Language::ENGLISH.within(|| situation::countdown(&input.leading()?))?;
-    Some(Wait { id: format!("{}:{}", wait.id, member.name), alias: english.alias, ..wait })
+    Some(Wait { id: format!("{}:{}", wait.id, member.name), ..wait })
 }
 
 fn deadline(now: Time, member: &Member<'_>, limit: Duration, area: Area) -> Item {
@@ -138,8 +127,7 @@ fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
     if member.state != ConsumerState::TimedOut
         && let Some((until, interval)) = timer
     {
-        let countdown =
-            Countdown { id: "", what: &[], alias: "", since: Time(until.0.saturating_sub(interval.0)), until };
+        let countdown = Countdown { id: "", what: &[], since: Time(until.0.saturating_sub(interval.0)), until };
         let (ring, rest) = area.split_left(if is_tall && area.width >= 220.0 { 32.0 } else { 18.0 }, gap::MEDIUM);
         let [track, arc] = countdown.ring(now, ring.center(), ring.width / 2.0 - 2.0);
         item = item.with(track.stroke(Tone::Accent.shade(Shade::Tint), 3.0)).with(arc.stroke(Tone::Accent, 3.0));

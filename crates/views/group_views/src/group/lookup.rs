@@ -205,7 +205,7 @@ fn split_off_list(input: &Input<'_>, group: &str, all: Area) -> (Option<Area>, A
 fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
     let mut line = rows::add_clock(picture, lookup.input, line);
     let kind = ControlKind::button(Aspect::Ownership.show(lookup.group));
-    let mut back = Control::new("members", tr!("Show the members"), kind).named(Press::SHOW_MEMBERS);
+    let mut back = Control::new("members", tr!("Show the members"), kind).named(Press::SHOW_OWNERSHIP);
     if let (true, ControlKind::Button(_, style)) = (lookup.input.size.is_narrow(), &mut back.kind) {
         style.text = Some(tr!("Members").to_owned());
     }

@@ -83,7 +83,6 @@ pub fn migrations(model: &Model<'_>, member: &Member<'_>) -> Option<Control> {
     let entries = if member.client.has_ended() { offers(model, member).menu() } else { Vec::new() };
     let item = model.roster.id(member.place);
     let title = model.roster.title(member.place);
-    let english = Language::ENGLISH.within(|| model.roster.title(member.place));
     let style = ButtonStyle::text(tr!("Restart with"), ButtonVariant::Primary);
     (entries.len() > 1).then(|| {
         Control::new(
@@ -91,7 +90,7 @@ pub fn migrations(model: &Model<'_>, member: &Member<'_>) -> Option<Control> {
             tr!("Restart with: {consumer}", consumer = title),
             ControlKind::Menu(entries, style),
         )
-        .named(Press::RESTART_MENU.on(&item).titled(&english))
+        .named(Press::MENU.on(&item))
     })
 }
 
@@ -108,7 +107,7 @@ pub fn for_member(
         return item;
     }
     let title = model.roster.title(member.place);
-    let offers = offers(model, member).in_english(Language::ENGLISH.within(|| model.roster.title(member.place)));
+    let offers = offers(model, member);
 
     // Every offered action is in the menu. The most common ones also get a button.
     let id = item.id.clone();

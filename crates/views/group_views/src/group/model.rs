@@ -77,7 +77,7 @@ pub struct Model<'a> {
     pub compared: Option<Compared<'a>>,
     /// Measuring a picture does not need it.
     problem: OnceCell<Option<Explanation>>,
-    /// A translated picture also needs the problem in English, for its facts and aliases.
+    /// A translated picture also needs the problem in English, for its facts.
     english_problem: OnceCell<Option<Explanation>>,
 }
 

@@ -36,14 +36,12 @@ struct Entry {
     until: Time,
     /// The member above whose card it stands.
     member: Option<usize>,
-    /// See [`Countdown::alias`].
-    alias: String,
 }
 
 impl Entry {
     fn new(wait: Wait, member: Option<usize>) -> Entry {
-        let Wait { id, what, alias, since, until, .. } = wait;
-        Entry { id, what, since, until, member, alias }
+        let Wait { id, what, since, until, .. } = wait;
+        Entry { id, what, since, until, member }
     }
 }
 
@@ -63,9 +61,6 @@ fn timeout(model: &Model<'_>, timer: &Timer) -> Option<Entry> {
     let mut entry = Entry::new(Wait::naming(timer, id, label), Some(member));
     let [_, shortest] = countdown::naming(timer.kind, &model.roster.initial(member));
     entry.what.push(shortest);
-    if timer.kind == TimerKind::PollCheck {
-        entry.alias = format!("{label} leaves the group");
-    }
     Some(entry)
 }
 
@@ -97,7 +92,6 @@ fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
     };
 
     let [long, short] = what(model.roster.label(member.place));
-    let [alias, _] = Language::ENGLISH.within(|| what(model.roster.label(member.place)));
     let [_, shortest] = what(&model.roster.initial(member.place));
     Some(Entry {
         id: format!("step:{}", model.roster.names[member.place]),
@@ -105,7 +99,6 @@ fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
         since: model.latest_change(),
         until,
         member: Some(member.place),
-        alias,
     })
 }
 
@@ -126,8 +119,7 @@ fn of_problem(model: &Model<'_>) -> Option<Entry> {
         RunEntity::Consumer(name) => model.roster.place(name),
         _ => None,
     });
-    let english = Language::ENGLISH.within(|| situation::countdown(model.problem()?))?;
-    Some(Entry::new(Wait { alias: english.alias, ..situation::countdown(problem)? }, member))
+    Some(Entry::new(situation::countdown(problem)?, member))
 }
 
 /// The timeouts that are running, the earliest first. Without any, the next step of a rebalance.
@@ -195,11 +187,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
         picture.add(Item::new(format!("plate:{id}")).with(Part::rect(area.inset(-2.0, 2.0), 9.0).fill(Tone::Panel)));
         let since = wait.since.min(Time(wait.until.0.saturating_sub(RING_MIN)));
         let what = Vec::from_iter(wait.what.iter().map(String::as_str));
-        Countdown { id: &id, what: &what, alias: &wait.alias, since, until: wait.until }.draw(
-            picture,
-            model.input,
-            area,
-        );
+        Countdown { id: &id, what: &what, since, until: wait.until }.draw(picture, model.input, area);
 
         // A wait that is nearly over has no button to skip it.
         if wait.until.since(model.input.now) < SKIP_MIN {

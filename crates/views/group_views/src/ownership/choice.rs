@@ -104,13 +104,10 @@ pub fn group_of<'a>(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subjec
 pub fn group_switch(input: &Input<'_>, current: &str) -> Option<Control> {
     let groups = groups_in(input);
     let focus = |group: &str| Aspect::of(input.subject).show(group);
-    let segment = |group: &&str| {
-        Segment::new(*group, focus(group)).named(Press::FOCUS.with(group, group)).chosen(*group == current)
-    };
-    (groups.len() > 1).then(|| {
-        Control::new("group", tr!("Group"), ControlKind::Segments(groups.iter().map(segment).collect()))
-            .named(Press::GROUP_CHOICES)
-    })
+    let segment =
+        |group: &&str| Segment::new(*group, focus(group)).named(Press::FOCUS.with(group)).chosen(*group == current);
+    (groups.len() > 1)
+        .then(|| Control::new("group", tr!("Group"), ControlKind::Segments(groups.iter().map(segment).collect())))
 }
 
 /// The picture for a run without a group.

@@ -112,8 +112,7 @@ pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&st
     let segments = choices.map(|(measure, press, value, label)| {
         press.entry(label, Action::Show(HEADLINE.to_owned(), value.to_owned())).chosen(measure == current)
     });
-    let control = Control::new(HEADLINE, tr!("Show" as "setting"), ControlKind::Segments(segments.collect()))
-        .named(Press::HEADLINE_CHOICES);
+    let control = Control::new(HEADLINE, tr!("Show" as "setting"), ControlKind::Segments(segments.collect()));
     input.subject.may_adjust(HEADLINE).then(|| if default.is_some() { folded(control) } else { control })
 }
 

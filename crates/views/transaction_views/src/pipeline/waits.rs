@@ -36,19 +36,15 @@ pub fn of(model: &Model<'_>, instance: &Instance) -> Vec<Wait> {
     waits
 }
 
-/// The first wording is part of the name of the "Skip ahead" button, so it stays as it was released.
 fn wait(timer: &Timer, instance: &str) -> Option<Wait> {
-    let (name, released) = match timer.kind {
-        TimerKind::Session | TimerKind::OldSession => ("session", None),
-        TimerKind::PollInterval | TimerKind::PollCheck => ("poll", None),
-        TimerKind::InitialDelay => ("join", Some("The group starts")),
-        TimerKind::Transaction => ("transaction", Some("Transaction times out")),
+    let name = match timer.kind {
+        TimerKind::Session | TimerKind::OldSession => "session",
+        TimerKind::PollInterval | TimerKind::PollCheck => "poll",
+        TimerKind::InitialDelay => "join",
+        TimerKind::Transaction => "transaction",
         _ => return None,
     };
-    let mut wait = Wait::on_owner(timer, format!("{name}:{instance}"));
-    wait.what.splice(..0, released.map(str::to_owned));
-    wait.alias.clone_from(&wait.what[0]);
-    Some(wait)
+    Some(Wait::on_owner(timer, format!("{name}:{instance}")))
 }
 
 /// The session that expires in this beat. Its timer is gone, but its countdown is seen to reach zero.
@@ -64,5 +60,5 @@ fn expired_session(model: &Model<'_>, instance: &Instance, has_restarted: bool) 
     let since = model.run.past.iter().find(is_own_join)?.moment.time;
     let kind = if has_restarted { TimerKind::OldSession } else { TimerKind::Session };
     let what = Vec::from_iter(viewkit::explain::countdown::on_owner(kind).into_iter().map(str::to_owned));
-    Some(Wait { kind, id: format!("session:{}", instance.name), alias: what[0].clone(), what, since, until: now })
+    Some(Wait { kind, id: format!("session:{}", instance.name), what, since, until: now })
 }

@@ -5,7 +5,7 @@ use engine::snapshot::{BrokerState, ClientProcess};
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
-use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, MoveName, Segment};
+use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, MoveId, Segment};
 use viewkit::{Input, Press, click, live, switches, verb_entry};
 
 use super::scope::{Scope, memberships};
@@ -64,10 +64,9 @@ fn participants(input: &Input<'_>) -> Control {
     let entries = listed.filter_map(|(_, (node, _))| {
         let (verb, action) = crash_or_restart(input, &node)?;
         let title = name(input, &node);
-        Some(Segment::new(format!("{} {title}", verb.label()), action).named(move_name(verb, &node, &title)?))
+        Some(Segment::new(format!("{} {title}", verb.label()), action).named(move_id(verb, &node)?))
     });
     Control::new("participants", "Participants", ControlKind::Menu(entries.collect(), ButtonStyle::default()))
-        .named(Press::PARTICIPANT_MENU)
 }
 
 /// Returns the id that the other views give a participant.
@@ -81,15 +80,14 @@ pub fn item_of(node: &NodeId) -> Option<ItemId> {
 }
 
 /// The ids are those of the other views, where a broker is killed and started.
-fn move_name(verb: Verb, node: &NodeId, title: &str) -> Option<MoveName> {
+fn move_id(verb: Verb, node: &NodeId) -> Option<MoveId> {
     let target = item_of(node)?;
-    let press = match (&target, verb) {
-        (ItemId::Broker(_), Verb::Crash) => Press::CRASH_BROKER,
-        (ItemId::Broker(_), _) => Press::RESTART_BROKER,
-        (_, Verb::Crash) => Press::CRASH_CLIENT,
-        _ => Press::RESTART_CLIENT,
+    let verb = match (&target, verb) {
+        (ItemId::Broker(_), Verb::Crash) => Verb::Kill,
+        (ItemId::Broker(_), _) => Verb::Start,
+        _ => verb,
     };
-    Some(press.about(title).on(&target.to_string()))
+    Some(Press::of(verb).on(&target.to_string()))
 }
 
 /// For the producer in focus, or else the first one that is running.
@@ -131,5 +129,5 @@ fn scope_switch(input: &Input<'_>, scope: &Scope) -> Option<Control> {
         Press::SHOW_GROUP_REQUESTS.entry("Group", focus(group)).chosen(is_group),
         Press::SHOW_RECORD_REQUESTS.entry("Records", focus(&topic.name)).chosen(!is_group),
     ];
-    Some(Control::new("scope", "Requests", ControlKind::Segments(segments)).named(Press::REQUEST_CHOICES))
+    Some(Control::new("scope", "Requests", ControlKind::Segments(segments)))
 }

@@ -18,33 +18,25 @@ pub fn next(input: &Input<'_>, scope: &Scope) -> Option<(Wait, Option<u32>)> {
 
 fn countdown(input: &Input<'_>, scope: &Scope, timer: &Timer) -> Option<(Wait, Option<u32>)> {
     let state = input.run().snapshot;
-    // The first wording is part of the name of the "Skip ahead" button, so it stays as it was released.
-    let worded = |id: &str, released: &str| {
-        let mut wait = Wait::on_owner(timer, id.to_owned());
-        wait.what.insert(0, released.to_owned());
-        wait.alias = released.to_owned();
-        wait
-    };
 
     // A broker's session always gets a countdown. Other timers get one only if their transaction or group is shown.
     match (timer.kind, &timer.owner, scope) {
         (TimerKind::BrokerSession, Owner::Broker(id), _) => {
-            Some((worded("failover", "The broker's session expires"), Some(*id)))
+            Some((Wait::on_owner(timer, "failover".to_owned()), Some(*id)))
         }
         (TimerKind::Transaction, Owner::Transaction(id), Scope::Records(focus)) => {
             let open = state.transactions.iter().find(|known| known.transactional_id == *id)?;
             let is_drawn = focus.as_ref().is_none_or(|focus| focus == id);
             (is_drawn && is_abandoned(input, open))
-                .then(|| (worded("transaction", "The transaction times out"), open.coordinator))
+                .then(|| (Wait::on_owner(timer, "transaction".to_owned()), open.coordinator))
         }
         (kind, Owner::Consumer(name), Scope::Group(group, members, _)) if members.contains(name) => {
-            let wait = match kind {
-                TimerKind::Session | TimerKind::OldSession => worded("session", "A member's session expires"),
-                TimerKind::PollInterval | TimerKind::PollCheck => {
-                    Wait::naming(timer, format!("poll:{name}"), input.subject.label(name))
-                }
+            let id = match kind {
+                TimerKind::Session | TimerKind::OldSession => "session".to_owned(),
+                TimerKind::PollInterval | TimerKind::PollCheck => format!("poll:{name}"),
                 _ => return None,
             };
+            let wait = Wait::naming(timer, id, input.subject.label(name));
             Some((wait, state.groups.iter().find(|known| known.group == *group)?.coordinator))
         }
         _ => None,

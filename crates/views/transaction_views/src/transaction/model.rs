@@ -169,14 +169,8 @@ impl<'a> Model<'a> {
 
     /// What to call a producer.
     pub fn title<'n>(&'n self, name: &'n str) -> &'n str {
-        let title = self.english_title(name);
-        if title == PRODUCER.english() { PRODUCER.text() } else { title }
-    }
-
-    /// What to call a producer in aliases, which do not depend on the language.
-    pub fn english_title<'n>(&'n self, name: &'n str) -> &'n str {
         match crate::owner::of(self.input, name).unwrap_or(self.input.subject.label(name)) {
-            "producer" => PRODUCER.english(),
+            "producer" => PRODUCER.text(),
             label => label,
         }
     }

@@ -10,14 +10,12 @@ use messages::{Message, msg, tr};
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
-use picture::{
-    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, ItemId, MoveName, Picture, Segment,
-};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, ItemId, MoveId, Picture, Segment};
 use viewkit::{Find, Input, Menu, Offers, Press, click, gap, live, switches};
 
 use super::application::{Cursor, Output, first_key};
 use super::model::Model;
-use crate::noun::{noun, translated_noun};
+use crate::noun::translated_noun;
 
 const NO_TRANSACTION: Message = msg!("Without transactions, each record is final as soon as it is written.");
 const GAP: f32 = gap::SMALL;
@@ -119,11 +117,10 @@ impl Buttons {
             offers(model, producer, cursor, send)
         };
 
-        // Every control carries the producer's name in its ID, its label and its move name.
-        let english = model.english_title(&producer.name);
-        let control = |id: &str, name: MoveName, text: &str, kind| {
+        // Every control carries the producer's name in its ID, its label and its move id.
+        let control = |id: &str, name: MoveId, text: &str, kind| {
             Control::new(format!("{item}/{id}"), tr!("{label}: {value}", label = text, value = title), kind)
-                .named(name.on(&item).titled(english))
+                .named(name.on(&item))
         };
         let button = |id: &str, verb: Verb, action: Action, variant: ButtonVariant| {
             let kind = ControlKind::Button(action, ButtonStyle::text(verb.label(), variant));
@@ -135,9 +132,9 @@ impl Buttons {
             let action = sending(index).action(Verb::Send)?;
             let text = send_label(topic);
             let kind = ControlKind::Button(action, ButtonStyle::text(&text, ButtonVariant::Plain));
-            Some(control(&format!("send:{topic}"), Press::SEND_TO.with(topic, &noun(topic)), &text, kind))
+            Some(control(&format!("send:{topic}"), Press::of(Verb::Send).with(topic), &text, kind))
         });
-        let all = sending(cursor.next_output(outputs)).in_english(english.to_owned());
+        let all = sending(cursor.next_output(outputs));
         let offered = |verb: Verb| all.button(&item, title, &[verb]);
         let send = if model.shows_buttons { offered(Verb::Send) } else { None };
 
@@ -160,11 +157,11 @@ impl Buttons {
         if model.layers.code && outputs.len() > 1 {
             menu.extend(outputs.iter().enumerate().filter_map(|(index, Output { topic, .. })| {
                 let entry = Segment::new(send_label(topic), sending(index).action(Verb::Send)?);
-                Some(entry.named(Press::SEND_TO.with(topic, &noun(topic))))
+                Some(entry.named(Press::of(Verb::Send).with(topic)))
             }));
         }
         let kind = ControlKind::Menu(menu.clone(), ButtonStyle::icon(Icon::More));
-        let more = control("more", Press::ACTIONS_MENU.into(), tr!("More actions"), kind);
+        let more = control("more", Press::MENU.into(), tr!("More actions"), kind);
         let more = (model.shows_buttons && !menu.is_empty()).then_some(more);
         Buttons { sends: sends.collect(), send, endings: endings.collect(), process, more, menu }
     }

@@ -237,7 +237,7 @@ fn latest_transaction<'a>(model: &'a Model<'a>, known: &'a TransactionSnapshot) 
 /// Whether the user can commit, abort and crash. A lesson's step may keep only some of these buttons.
 fn offers_every_ending(model: &Model<'_>) -> bool {
     let kept = model.input.subject.options.buttons.as_ref();
-    let is_kept = |verb: &str| kept.is_none_or(|kept| kept.iter().any(|button| button.eq_ignore_ascii_case(verb)));
+    let is_kept = |verb: &str| kept.is_none_or(|kept| kept.iter().any(|button| button == verb));
     model.has_buttons && ["commit", "abort", "crash"].into_iter().all(is_kept)
 }
 

@@ -39,12 +39,12 @@ pub fn countdown(model: &Model<'_>) -> Option<Wait> {
     let (known, timer) = open.min_by_key(|(_, timer)| timer.until)?;
     let interval = check_interval(model.input, known)?;
     // With frequent checks, the abort comes at the timeout itself. The card's title already names the transaction.
-    let what = || match interval {
+    let what = match interval {
         // Translators: These are about a transaction, and are the event of the countdown "{event} in {time}".
         ..=1_000_000 => vec![tr!("Times out").to_owned()],
         _ => countdown::on_owner(timer.kind).into_iter().skip(1).map(str::to_owned).collect(),
     };
-    Some(Wait::on_owner(timer, "transaction".to_owned()).worded(&what))
+    Some(Wait { what, ..Wait::on_owner(timer, "transaction".to_owned()) })
 }
 
 fn abort_timer<'a>(input: &Input<'a>, known: &TransactionSnapshot) -> Option<&'a Timer> {

@@ -26,8 +26,7 @@ pub fn item(picture: &Picture, input: &Input<'_>, outcome: &Outcome, lines: [Are
 
     // Prefer the explanation's wording of the event, and fall back to the timer's shortest wording.
     let what = [next.event.as_str(), explain::countdown::on_owner(next.timer.kind).pop()?];
-    let countdown =
-        Countdown { id: "headline", what: &what, alias: "", since: next.timer.since, until: next.timer.until };
+    let countdown = Countdown { id: "headline", what: &what, since: next.timer.since, until: next.timer.until };
 
     // The first time is the longest, so a place that fits it lasts for the whole wait.
     let wordings = countdown.wordings(countdown.since);

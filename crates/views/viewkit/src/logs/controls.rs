@@ -19,7 +19,7 @@ pub fn switcher(noun: &str, names: &[&str], current: &str, room: f32, subject: &
     let focus = |name: &str| Action::Focus(name.to_owned());
     let segment = |name: &&str| {
         let label = subject.label(name);
-        Segment::new(label, focus(name)).named(Press::FOCUS.with(name, label)).chosen(*name == current)
+        Segment::new(label, focus(name)).named(Press::FOCUS.with(name)).chosen(*name == current)
     };
     let (shown_label, next_label) = match noun {
         "producer" => (tr!("Shown producer"), tr!("Next producer")),
@@ -27,9 +27,9 @@ pub fn switcher(noun: &str, names: &[&str], current: &str, room: f32, subject: &
     };
     let all = Control::new(noun, shown_label, ControlKind::Segments(names.iter().map(segment).collect()));
     if all.natural_width() <= room {
-        return all.named(Press::FOCUS_CHOICES.about(noun));
+        return all;
     }
     let next = names.iter().position(|name| *name == current).map_or(0, |place| (place + 1) % names.len());
     Control::new(noun, next_label, ControlKind::button(focus(names.get(next).unwrap_or(&current))))
-        .named(Press::FOCUS_NEXT.with(noun, noun))
+        .named(Press::FOCUS_NEXT.with(noun))
 }

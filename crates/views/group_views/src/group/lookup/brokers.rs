@@ -50,11 +50,10 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
         let is_host = is_found && host == Some(id);
         let content = content_area(card);
         let line = Area::around(point(content.center().x, (card.y + content.y) / 2.0), content.width, 24.0);
-        let title = || tr!("Broker {id}");
+        let title = tr!("Broker {id}");
         let offers = Offers::of(lookup.input, |state| actions::broker(state, id));
-        let offers = offers.in_english(Language::ENGLISH.within(title));
         let item = ItemId::Broker(id).to_string();
-        let rest = offers.place(picture, (&item, &title()), &[&[Verb::Kill, Verb::Start]], line, 40.0);
+        let rest = offers.place(picture, (&item, &title), &[&[Verb::Kill, Verb::Start]], line, 40.0);
         picture.add(broker(lookup, id, card, rest.width, is_found && !is_host && replicas.contains(&id)));
         if is_host {
             add_group(picture, lookup, card, slot);
