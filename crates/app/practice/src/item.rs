@@ -136,10 +136,7 @@ pub struct Action {
     /// See [`Field::effect`].
     #[serde(default)]
     pub effect: String,
-    /// Moves from the table of moves, each as its id, its target and its arguments, such as `roll partition:orders-1`.
-    #[serde(default)]
-    pub moves: Vec<String>,
-    /// Commands that no move gives. They follow the moves.
+    /// Commands, written as in a scenario's script. They run before the command lines.
     #[serde(default)]
     pub commands: Vec<Value>,
     /// Command lines. `{printed}` is the last line of the previous command's output.

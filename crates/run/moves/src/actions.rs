@@ -1,6 +1,5 @@
 //! What a user can do to each thing in a run, as commands. Buttons, menus and cards all use these lists.
 
-mod arguments;
 mod cluster;
 mod consumers;
 mod links;
@@ -14,11 +13,12 @@ mod verb;
 use engine::snapshot::ClientProcess;
 use engine::{Command, Snapshot};
 
-pub use arguments::{command_of, grow, subscribe};
 pub use cluster::{
-    broker, hosted_topics, is_cut_off, new_topic, partition, rack, throttle, topic, usual_replication_factor,
+    broker, grow, hosted_topics, is_cut_off, new_topic, partition, rack, throttle, topic, usual_replication_factor,
 };
-pub use consumers::{add_consumer, consumer, copy_consumer, has_ended, new_group, start_consumer, stop_consumer};
+pub use consumers::{
+    add_consumer, consumer, copy_consumer, has_ended, new_group, start_consumer, stop_consumer, subscribe,
+};
 pub use links::{isolation, link, link_fault, on_links};
 pub use producers::{add_producer, begin, producer, queues_calls, record, restart_producer, write};
 pub use protocols::{ProtocolSwitch, library_switch, member_libraries, protocol_switch, remove_lingering};

@@ -8,7 +8,6 @@ use std::rc::Rc;
 use course::Settings;
 use engine::scenario::{Scripted, WhenFull};
 use engine::{Command, Duration, InputError, Scenario, Simulation, Time};
-use moves::actions;
 use player::{Bindings, Player};
 
 use crate::field::refused;
@@ -72,10 +71,6 @@ impl System {
     pub fn after(&self, action: &Action, terminal: &mut Player) -> Result<System, InputError> {
         let mut system = Player::new(vec![(self.scenario(Vec::new())?, Vec::new())])?;
         system.seek(Time(self.now.0));
-        for written in &action.moves {
-            let command = actions::command_of(&template::fill(written, &self.values));
-            give(&command.ok_or_else(|| refused(&format!("\"{written}\" is not a valid action.")))?, &mut system)?;
-        }
         for command in &action.commands {
             give(&template::typed(command, &self.values)?, &mut system)?;
         }

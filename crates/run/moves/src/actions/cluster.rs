@@ -9,7 +9,7 @@ use engine::{Command, NodeId, Snapshot};
 use messages::tr;
 
 use crate::actions::consumers::has_group;
-use crate::actions::{Offer, State, Target, Verb, add_producer, grow, new_group, on_links};
+use crate::actions::{Offer, State, Target, Verb, add_producer, new_group, on_links};
 
 const USUAL_REPLICAS: usize = 3;
 
@@ -159,4 +159,9 @@ pub fn throttle(state: State<'_>, bytes_per_second: u64) -> Offer {
     let running = brokers.filter(|broker| broker.state == BrokerState::Running);
     commands.extend(running.map(|broker| alter(None, Some(broker.id), "rate", rate(), rate())));
     Offer::new(Verb::Throttle, commands).unless(reason)
+}
+
+/// Returns the command that increases a topic's partition count to `count`.
+pub fn grow(topic: &str, count: u32) -> Command {
+    Command::CreatePartitions { topic: topic.to_owned(), partitions: count as i32, assignment: None }
 }

@@ -168,3 +168,7 @@ fn first_member(name: String, group: &str, topic: &str, reset: &str) -> Command 
     configs.insert("auto.offset.reset".to_owned(), reset.to_owned());
     Command::Consumer(ConsumerSpec { name, subscribe: vec![topic.to_owned()], configs, ..ConsumerSpec::default() })
 }
+
+pub fn subscribe(consumer: String, topics: Vec<String>) -> Command {
+    Command::Subscribe { consumer, topics, pattern: None, re2j: None }
+}

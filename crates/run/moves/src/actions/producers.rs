@@ -28,12 +28,7 @@ pub fn add_producer(state: State<'_>, topic: &str) -> Offer {
 
 fn new_producer(state: State<'_>, workload: Option<Workload>) -> ProducerSpec {
     let name = state.unused_name((state.last.producers.len() + 1..).map(|number| format!("producer-{number}")));
-    ProducerSpec { workload, ..java_producer(name) }
-}
-
-/// An idle producer with default configs.
-pub(super) fn java_producer(name: String) -> ProducerSpec {
-    ProducerSpec { name, ..ProducerSpec::default() }
+    ProducerSpec { name, workload, ..ProducerSpec::default() }
 }
 
 /// Sends one record, or without a value a tombstone. It starts a producer if none is free to send it.
