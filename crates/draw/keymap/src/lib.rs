@@ -13,7 +13,7 @@
 //! headline), `new-partitions`, `outlines` and `arithmetic`.
 //!
 //! Facts: `client`, `hash`, `partitions`, `keys`, `topic`, `producer`, `known_partitions`, `selected`,
-//! `selected_partition`, `like_java` (how many keys are where Java puts them), `undecided` (how many have no fixed
+//! `partition`, `like_java` (how many keys are where Java puts them), `undecided` (how many have no fixed
 //! partition), `change` (`none`, `client`, `partitions`, `other` or `comparison`), `moved`, `stayed`, `percent`,
 //! `moved_keys`, `stayed_keys`, `before_client`, `before_hash`, `before_partitions`, and `at.KEY` and `was.KEY` for the
 //! partitions of the first keys.

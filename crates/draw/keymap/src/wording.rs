@@ -293,9 +293,7 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
     picture.fact("stayed_keys", key_list(outcome, false));
     let number_of = |partition: Option<u32>| partition.map_or("none".to_owned(), |partition| partition.to_string());
     picture.fact("selected", &outcome.keys[outcome.selected].key.text);
-    for name in ["partition", "selected_partition"] {
-        picture.fact(name, number_of(outcome.keys[outcome.selected].now));
-    }
+    picture.fact("partition", number_of(outcome.keys[outcome.selected].now));
     picture.fact("topic", map.topic.as_deref().unwrap_or("topic"));
     if let Some(producer) = &map.producer {
         picture.fact("producer", &producer.label);

@@ -151,7 +151,7 @@ impl Search {
 
     /// Returns the sections of the manual that match better than the best lesson, and those that match worse.
     fn find_docs(&self, terms: &[Term], is_one_name: bool, lesson_score: f32) -> [Vec<&Entry>; 2] {
-        // For a name that only the manual has, such as `selected_partition`, matches of its single words do not count.
+        // For a name that only the manual has, such as `known_partitions`, matches of its single words do not count.
         let is_only_in_manual = |term| self.manual.has(term) && !self.lessons.has(term) && !self.definitions.has(term);
         let (terms, lesson_score) = match terms {
             [name @ Term::Name(_), ..] if is_one_name && is_only_in_manual(name) => (&terms[..1], 0.0),

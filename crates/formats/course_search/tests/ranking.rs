@@ -129,7 +129,7 @@ fn the_manual_is_found_by_its_titles_and_its_words() {
         ("widget attributes", "widget"),
         ("exit codes", "command-line"),
         ("Terraform", "imports"),
-        ("selected_partition", "values"),
+        ("known_partitions", "values"),
     ] {
         let found = targets(query);
         assert!(found.iter().take(3).any(|target| is_on(target, page)), "{query}: {found:?}");

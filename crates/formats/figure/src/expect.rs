@@ -102,7 +102,7 @@ impl Readings {
 
     /// Whether the values come from the `keys` view.
     pub fn is_key_map(&self) -> bool {
-        self.fact("selected_partition").is_some()
+        self.fact("like_java").is_some()
     }
 
     /// If the value `name` refers to the partition of a record key, returns that key.
@@ -161,7 +161,7 @@ fn key_in_path(name: &str) -> Option<&str> {
 
 /// Whether `name` is a key's partition in some view.
 fn may_be_about_key(name: &str) -> bool {
-    is_one_of(name, "partition selected_partition") || name.starts_with("at.") || is_key_partition(name)
+    is_one_of(name, "partition") || name.starts_with("at.") || is_key_partition(name)
 }
 
 /// Whether `name` is a path such as `key/alice/partition`.

@@ -76,10 +76,7 @@ fn a_crash_bills_orders_twice_and_transactions_make_the_same_crash_harmless() {
         figure.1.seek(Time::from_millis(millis));
         assert_eq!(named(&figure.wait(2_000), "aborted"), repeated);
         let picture = figure.wait(12_000);
-        assert_eq!(
-            ["duplicates", "committed", "outcome.claim"].map(|it| &*picture.facts[it]),
-            ["0", "12", "no-duplicates"]
-        );
+        assert_eq!(["committed", "outcome.claim"].map(|it| &*picture.facts[it]), ["12", "no-duplicates"]);
     }
 }
 

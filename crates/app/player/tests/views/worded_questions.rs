@@ -147,7 +147,6 @@ fn a_question_about_a_key_shows_the_hash_but_not_the_partition() {
     let cases = [
         ("keys alice,bob / topic orders partitions=7", "partition", "", "alice", "java", 7, true),
         ("keys alice,bob / topic orders partitions=7", "key/bob/partition", "", "bob", "java", 7, true),
-        ("keys alice / topic orders partitions=7", "selected_partition", "", "alice", "java", 7, true),
         (
             "keys bob / topic orders partitions=7 / producer p client=librdkafka",
             "partition",

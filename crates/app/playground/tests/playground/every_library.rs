@@ -111,7 +111,7 @@ fn check_keys_tab(library: &Library) {
     map.perform(&Action::Set("client".into(), library.id.into())).expect("the key map has the library");
     let (facts, client) = (map.draw(SIZES[0]).facts, partitioner::client(library.id).expect("it is in the catalogue"));
     match client.partition(Some(facts["selected"].as_bytes()), map.mapping.partitions) {
-        Some(partition) => assert_eq!(facts["selected_partition"], partition.to_string(), "{}", library.id),
+        Some(partition) => assert_eq!(facts["partition"], partition.to_string(), "{}", library.id),
         None => assert_eq!(facts["undecided"], facts["keys"], "{}", library.id),
     }
 }

@@ -4,7 +4,7 @@
 
 use messages::{grouped, tr, trn};
 use serde::Serialize;
-use viewkit::{Kind, Outcome};
+use viewkit::Outcome;
 
 #[derive(Serialize)]
 #[serde(tag = "claim", rename_all = "kebab-case")]
@@ -26,9 +26,6 @@ pub enum Claim<'a> {
 pub struct Finding<'a> {
     #[serde(flatten)]
     pub claim: Claim<'a>,
-    /// Why writes are refused, in the words of the shared explanation.
-    #[serde(skip)]
-    pub cause: Vec<String>,
     /// The ISR size and replica count, if they are the same for all affected partitions.
     pub sizes: Option<(usize, usize)>,
     pub faulty: Vec<u32>,
@@ -41,9 +38,7 @@ impl viewkit::Claim for Finding<'_> {
     fn words(&self) -> Outcome {
         let outcome = self.claim.words();
         match self.claim {
-            Claim::Offline { .. } | Claim::WritesDelayed { .. } => outcome.fallback(),
-            // Released lessons match these words, so only the cause comes from the list.
-            Claim::Unwritable { .. } => Outcome { detail: self.cause.clone(), ..outcome }.telling(&[Kind::BelowMinIsr]),
+            Claim::Offline { .. } | Claim::Unwritable { .. } | Claim::WritesDelayed { .. } => outcome.fallback(),
             // These answer the question of the `rates` layer.
             Claim::CrossRackTraffic { .. } | Claim::ReadsCrossRacks { .. } | Claim::LocalReads { .. } => {
                 outcome.pinned()

@@ -4,7 +4,6 @@
 
 use audit::Availability;
 use engine::snapshot::PartitionSnapshot;
-use viewkit::Kind;
 
 use super::brokers::faults;
 use super::claim::{Claim, Finding};
@@ -42,12 +41,8 @@ pub fn of<'a>(model: &Model<'a>, traffic: &Traffic) -> Finding<'a> {
     let worst = model.brokers.iter().filter_map(|it| Some((it.state.id, faults(model, it.state).first()?.state)));
     let (faulty, states): (Vec<u32>, Vec<_>) = worst.unzip();
 
-    // The reason for refused writes comes from the shared explanations.
-    let explanations = model.input.explanations();
-    let refusal = explanations.iter().find(|explanation| explanation.kind == Kind::BelowMinIsr);
     Finding {
         claim,
-        cause: refusal.map(|refusal| refusal.detail.clone()).unwrap_or_default(),
         sizes: common(sizes),
         first_faulty: faulty.first().copied(),
         faulty,

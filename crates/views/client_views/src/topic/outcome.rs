@@ -1,7 +1,6 @@
 //! Chooses the claim of the topic view. Blocked writes or reads usually have priority over other problems.
 //!
-//! Claims are released, so each keeps its conditions and its rank. A reader is a consumer group, or a consumer without
-//! a group.
+//! A reader is a consumer group, or a consumer without a group.
 
 use std::collections::BTreeMap;
 

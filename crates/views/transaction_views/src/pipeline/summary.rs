@@ -125,5 +125,4 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
         picture.fact("attempts_committed", attempts(model, Some(Fate::Committed)));
     }
     picture.fact("uncommitted", model.uncommitted());
-    picture.fact("duplicates", model.run.audit.count(Harm::Duplicated));
 }
