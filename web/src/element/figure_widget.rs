@@ -73,6 +73,8 @@ pub struct Pieces {
     /// The caption of an exercise's current section.
     caption: Option<String>,
     panels: Html,
+    /// The notes whose target the figure does not draw as it is written, without a switch or a command.
+    notes_left_out: Vec<figure::Note>,
     warnings: Vec<course::Diagnostic>,
 }
 

@@ -19,7 +19,8 @@ mod words;
 
 pub use alternatives::Alternatives;
 pub use exercise::{AnswerChoice, ExerciseLesson, ExercisePage, Feedback};
-pub use keys::{key_map, key_map_height, key_map_picture, tallest_key_map};
+pub use keys::{key_map, key_map_height, key_map_picture, notes_left_out_of_key_map, tallest_key_map};
+pub use notes::left_out_warning;
 pub use report::{FigureError, text_of};
 pub use run::FigureRun;
 pub use sketches::LetteredSketch;

@@ -11,7 +11,6 @@ mod formatters;
 mod layers;
 mod libraries;
 mod portability;
-mod released_words;
 mod simplified;
 mod sources;
 mod structure;

@@ -202,6 +202,7 @@ impl FigureBody for ExerciseStage {
             panels: run::panels(&session, panels, self.state.generation.get()),
             time_bar: html! { if compiled.has_actions && !page.hides_picture { <TimeBar {session} {parts} {on_toggle_play} /> } },
             caption: page.caption,
+            notes_left_out: page.notes_left_out,
             warnings: exercise.warnings().to_vec(),
         }
     }

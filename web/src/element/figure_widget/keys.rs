@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use figure::Words;
+use figure::{Note, Words};
 use keymap::{Baseline, KeyMap};
 use messages::{Language, tr};
 use picture::{ItemId, Size};
@@ -18,13 +18,15 @@ use super::{FigureBody, Pieces, State};
 struct KeyStage {
     state: Rc<State>,
     map: RefCell<Rc<KeyMap>>,
+    notes_left_out: Vec<Note>,
     /// The size of the tallest choice, at the latest width and in the latest language.
     reserved: Cell<Option<(Size, Language)>>,
 }
 
 pub fn open(state: Rc<State>) -> Result<Rc<dyn FigureBody>, FigureError> {
-    let map = RefCell::new(Rc::new(figures::key_map(&state.figure, &[], None)?));
-    Ok(Rc::new(KeyStage { state, map, reserved: Cell::default() }))
+    let map = figures::key_map(&state.figure, &[], None)?;
+    let notes_left_out = figures::notes_left_out_of_key_map(&map, &state.figure.words(None));
+    Ok(Rc::new(KeyStage { state, map: RefCell::new(Rc::new(map)), notes_left_out, reserved: Cell::default() }))
 }
 
 impl FigureBody for KeyStage {
@@ -66,12 +68,14 @@ impl FigureBody for KeyStage {
     fn pieces(self: Rc<Self>) -> Pieces {
         let (map, warnings) = (Rc::clone(&self.map.borrow()), self.state.figure.warnings().to_vec());
         let words = self.state.figure.words(None);
+        let notes_left_out = self.notes_left_out.clone();
         let on_action = Callback::from(move |action| {
             let done = Rc::make_mut(&mut self.map.borrow_mut()).perform(&action);
             self.state.notify();
             done.map_err(Refusal::from)
         });
-        Pieces { picture: html! { <LetteredKeys {map} {words} {on_action} /> }, warnings, ..Pieces::default() }
+        let picture = html! { <LetteredKeys {map} {words} {on_action} /> };
+        Pieces { picture, notes_left_out, warnings, ..Pieces::default() }
     }
 }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use course::{LinkScenario, LinkWriter, Settings, Shared};
 use embedding::options::Options;
+use figure::Note;
 use messages::Language;
 use picture::Action;
 use player::Player;
@@ -27,6 +28,7 @@ struct RunStage {
     state: Rc<State>,
     run: RefCell<Rc<FigureRun>>,
     alternatives: Rc<Alternatives>,
+    notes_left_out: Vec<Note>,
     session: Session,
     clip: RefCell<Option<Rc<Clip>>>,
     reports: RefCell<Option<Subscription>>,
@@ -40,16 +42,19 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn FigureBody>,
         let player = run.open().await;
         let alternatives = Rc::new(Alternatives::new(&state.figure).await);
         state.measured.set(state.measure(async |width| height(&run, &player, &alternatives, width).await).await);
-        Ok::<_, FigureError>((player, run, alternatives))
+        let notes_left_out = run.notes_left_out(&player).await;
+        Ok::<_, FigureError>((player, run, alternatives, notes_left_out))
     });
     // Nobody reads the error of a figure that is no longer wanted.
-    let (player, run, alternatives) = frame_loop::while_wanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
+    let (player, run, alternatives, notes_left_out) =
+        frame_loop::while_wanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
     let session = Session::new(player);
     let stage = RunStage {
         _refitting: refit_after_commands(&state, &session),
         state,
         run: run.into(),
         alternatives,
+        notes_left_out,
         session,
         clip: RefCell::default(),
         reports: RefCell::default(),
@@ -188,6 +193,7 @@ impl FigureBody for RunStage {
         let label = session.read(|player| view_title(player.view()));
         // The time bar stays for a choice without actions, so that the widget keeps its height.
         let has_time_bar = run.compiled.has_actions || self.alternatives.have_actions();
+        let notes_left_out = self.notes_left_out.clone();
         let on_action = Callback::from(move |action| {
             let done = stage.session.apply(|player| stage.run().perform(player, &action));
             if matches!(action, Action::Show(..)) {
@@ -202,6 +208,7 @@ impl FigureBody for RunStage {
             picture: html! { <Figure session={session.clone()} {on_action} {label} /> },
             replays: has_time_bar,
             time_bar: html! { if has_time_bar { <TimeBar {session} {parts} {on_toggle_play} /> } },
+            notes_left_out,
             warnings: run.compiled.warnings.clone(),
             ..Pieces::default()
         }

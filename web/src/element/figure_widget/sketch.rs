@@ -47,6 +47,7 @@ impl FigureBody for SketchStage {
     fn pieces(self: Rc<Self>) -> Pieces {
         let on_action = OnAction::from(|_| Ok(()));
         let picture = html! { <PictureFigure draw={self.draw.clone()} {on_action} label={tr!("Sketch")} /> };
-        Pieces { picture, warnings: self.warnings.clone(), ..Pieces::default() }
+        let notes_left_out = self.sketch.borrow().notes_left_out();
+        Pieces { picture, notes_left_out, warnings: self.warnings.clone(), ..Pieces::default() }
     }
 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use messages::tr;
 use picture::Size;
+use player::figures::left_out_warning;
 use ui::controls::{Choice, Segments};
 use ui::figure::export::ExportMenu;
 use ui::figure::observe::use_resize;
@@ -55,8 +56,18 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     });
     let on_size = use_memo(state.generation.get(), |_| fitter(props.clone(), room.clone()));
     use_resize(&room, &on_size);
-    let Pieces { header, locks_switches, replays, hides_text, picture, time_bar, caption, panels, warnings } =
-        Rc::clone(&props.stage).pieces();
+    let Pieces {
+        header,
+        locks_switches,
+        replays,
+        hides_text,
+        picture,
+        time_bar,
+        caption,
+        panels,
+        notes_left_out,
+        warnings,
+    } = Rc::clone(&props.stage).pieces();
     use_effect_with(warnings, |warnings| warnings.iter().for_each(|warning| warn(&warning.to_string())));
     let refusal = state.refusal.borrow().clone();
     let caption = if state.figure.is_exercise() { caption.as_deref() } else { state.figure.caption() };
@@ -75,6 +86,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
                 if let Some(refusal) = refusal { <p class="widget-message" role="alert" lang="en">{ refusal }</p> }
                 <div class={classes!("widget-picture", keeps_room)} ref={room}>if *is_fitted { { picture } }</div>
                 { time_bar }
+                { for notes_left_out.iter().map(|note| html! { <p class="widget-left-out" dir="auto">{ left_out_warning(note) }</p> }) }
                 if let Some(caption) = caption { <figcaption part="caption" lang={author} dir="auto">{ caption }</figcaption> }
                 { menu(props.clone(), hides_text) }
             </figure>

@@ -10,8 +10,8 @@ use std::rc::Rc;
 
 use course::Diagnostic;
 use engine::{InputError, Time};
-use figure::Figure;
 use figure::exercise::{Exercise, Move, RunExcerpt, Task};
+use figure::{Figure, Note};
 use messages::Language;
 
 use super::alternatives::Alternatives;
@@ -33,6 +33,8 @@ pub struct ExerciseLesson {
     exercise: RefCell<Rc<Exercise>>,
     /// The initial and final state of each section, used to compute the picture's height.
     ends: Vec<(FigureRun, Player)>,
+    /// For each section, the notes whose target its result does not draw.
+    notes_left_out: Vec<Vec<Note>>,
     alternatives: Alternatives,
 }
 
@@ -45,6 +47,7 @@ impl ExerciseLesson {
     pub async fn new(figure: &Figure) -> Result<Rc<ExerciseLesson>, FigureError> {
         let exercise = Exercise::new(figure, &[], facts).await?;
         let mut ends = Vec::new();
+        let mut notes_left_out = Vec::new();
         for (index, section) in exercise.sections.iter().enumerate() {
             let scene = (!matches!(section.task, Task::Step)).then_some((None, &section.scene));
             for (words, take) in scene.into_iter().chain([(Some(index), &section.result)]) {
@@ -52,11 +55,20 @@ impl ExerciseLesson {
                 let mut player = run.open().await;
                 set_follows_switch(&mut player, !figure.switches().is_empty());
                 player.prepare().await;
+                if words.is_some() {
+                    notes_left_out.push(run.notes_left_out(&player).await);
+                }
                 ends.push((run, player));
             }
         }
+
+        // The target of a note above the first step may appear later, so only the last section must draw it.
+        let shared = figure.words(None).notes;
+        for notes in notes_left_out.iter_mut().rev().skip(1) {
+            notes.retain(|note| !shared.contains(note));
+        }
         let alternatives = Alternatives::new(figure).await;
-        Ok(Rc::new(ExerciseLesson { exercise: Rc::new(exercise).into(), ends, alternatives }))
+        Ok(Rc::new(ExerciseLesson { exercise: Rc::new(exercise).into(), ends, notes_left_out, alternatives }))
     }
 
     pub fn exercise(&self) -> Rc<Exercise> {

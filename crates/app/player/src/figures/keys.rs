@@ -1,7 +1,7 @@
 //! Draws figures that only map keys to partitions. This module must not use the simulation engine, because these
 //! widgets do not load the engine. A key map is a picture that shows the partition of each key.
 
-use figure::{Figure, Words};
+use figure::{Figure, Note, Words};
 use keymap::{Baseline, Controls, KeyMap};
 use messages::Language;
 use picture::{Picture, Size};
@@ -9,6 +9,7 @@ use picture::{Picture, Size};
 use super::lettering::{BasePicture, Headline, KEY_MAP_LINE, Lettering};
 use super::notes::target;
 use super::report::FigureError;
+use super::sketches::COLUMN;
 
 /// Up to this many combinations of a figure's switches are all measured. Beyond that, each switch is varied by itself.
 pub(super) const COMBINATIONS_MAX: usize = 12;
@@ -72,6 +73,15 @@ pub fn key_map_picture(map: &KeyMap, words: &Words, size: Size) -> Picture {
         draw: &|size| target::with_names(map.draw(size), &words.notes, &|| in_english(size)),
     };
     Lettering::new(words.clone()).draw(size, ground)
+}
+
+/// Returns the notes whose target a key map does not draw, at the width of an article's column.
+pub fn notes_left_out_of_key_map(map: &KeyMap, words: &Words) -> Vec<Note> {
+    if words.notes.is_empty() {
+        return Vec::new();
+    }
+    let size = Size::new(COLUMN, key_map_height(map, words, COLUMN));
+    target::left_out(&key_map_picture(map, words, size), &words.notes)
 }
 
 fn headline(map: &KeyMap, words: &Words) -> Headline {

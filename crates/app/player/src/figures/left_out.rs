@@ -104,7 +104,7 @@ fn of_notes(words: &Words, picture: &Picture) -> Vec<Diagnostic> {
             "Name a client, broker, partition or key that this view shows, or quote text that appears in the picture.";
         Diagnostic { line: Some(note.line), column: Some(note.column), ..warning(message, hint) }
     };
-    words.notes.iter().filter(|note| target::find(picture, note).is_none()).map(missing).collect()
+    target::left_out(picture, &words.notes).iter().map(missing).collect()
 }
 
 fn of_sides(words: &Words, picture: &Picture) -> Option<Diagnostic> {

@@ -1,11 +1,10 @@
 //! Draws an author's notes. A note is placed in free space near its target if possible, and otherwise in a new row.
 
-mod aliases;
 mod gaps;
-mod phrase;
 pub mod target;
 
 use figure::Note;
+use messages::tr;
 use picture::{Area, Face, Item, Paragraph, Part, Picture, Point, Shade, Size, Tone, font, point, text};
 use views::labels::{self, Space, TIP};
 
@@ -65,6 +64,16 @@ pub fn add(picture: &mut Picture, notes: &[Note]) {
     for (number, (item, note)) in (1..).zip(footnotes) {
         add_footnote(picture, item, note, number);
     }
+}
+
+/// Tells a reader that a note is left out. It quotes the note, so that the author's text is not lost.
+pub fn left_out_warning(note: &Note) -> String {
+    // Translators: {target} is a name or a label that an author's note points at, and {text} is the note's text.
+    tr!(
+        "The picture does not show “{target}”, so this note is left out: {text}",
+        target = note.target,
+        text = note.text
+    )
 }
 
 /// Adds a note as a numbered footnote below the picture, and marks the note's target with the same number.

@@ -3,13 +3,16 @@
 use std::collections::BTreeSet;
 
 use engine::{Duration, InputError, Time};
-use figure::{Compiled, DrawnFacts, Figure, Switch, Words};
+use figure::{Compiled, DrawnFacts, Figure, Note, Switch, Words};
 use messages::Language;
-use picture::Action;
+use picture::{Action, Size};
 use views::moved::Change;
 use views::{Baseline, Leeway, Subject, View};
 
+use super::lettering::Lettering;
+use super::notes::target;
 use super::report::FigureError;
+use super::sketches::COLUMN;
 use super::words::{height_with, set_words};
 use crate::animation::Rehearsal;
 use crate::annotations::Annotations;
@@ -189,6 +192,17 @@ impl FigureRun {
     /// [`FigureRun::height`] with pauses.
     pub async fn height_in_slices(&self, player: &Player, width: f32) -> f32 {
         height_with(player, &self.words, self.result(), width).await
+    }
+
+    /// Returns the notes whose target the result does not draw, at the width of an article's column.
+    pub async fn notes_left_out(&self, player: &Player) -> Vec<Note> {
+        if self.words.notes.is_empty() {
+            return Vec::new();
+        }
+        let size = Size::new(COLUMN, self.height_in_slices(player, COLUMN).await);
+        slices::pause().await;
+        let picture = player.sketch_with(self.result(), size, &Lettering::new(self.words.clone()));
+        target::left_out(&picture, &self.words.notes)
     }
 
     pub(super) fn result(&self) -> Position {

@@ -2,12 +2,13 @@
 
 use std::cell::{OnceCell, RefCell};
 
-use figure::{Figure, Words};
+use figure::{Figure, Note, Words};
 use messages::Language;
 use picture::{Picture, Size};
 use sketch::Sketch;
 
 use super::lettering::Lettering;
+use super::notes::target;
 
 /// The width of an article's column, for which figures are designed.
 pub const COLUMN: f32 = 640.0;
@@ -56,6 +57,11 @@ impl LetteredSketch {
         let is_slide = size.width > COLUMN && size.height > whole.size.height * SPARE_MIN;
         let narrower = is_slide.then(|| self.whole(COLUMN)).filter(|it| it.size.height < size.height);
         picture::scaled_to(narrower.unwrap_or(whole), size)
+    }
+
+    /// Returns the notes whose target the sketch does not draw, at the width of an article's column.
+    pub fn notes_left_out(&self) -> Vec<Note> {
+        if self.words.notes.is_empty() { Vec::new() } else { target::left_out(&self.whole(COLUMN), &self.words.notes) }
     }
 
     fn whole(&self, width: f32) -> Picture {

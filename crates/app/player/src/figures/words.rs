@@ -113,6 +113,6 @@ impl Overlay for Lettering {
     }
 
     fn missing_notes(&self, picture: &Picture) -> u64 {
-        self.words.notes.iter().filter(|note| target::find(picture, note).is_none()).count() as u64
+        target::left_out(picture, &self.words.notes).len() as u64
     }
 }

@@ -19,6 +19,8 @@ pub struct ExercisePage {
     pub text: String,
     /// The text below the picture. The caption of a question or a goal appears with its answer.
     pub caption: Option<String>,
+    /// The notes whose target is not drawn. It is empty while a question or a goal is open, as they may give it away.
+    pub notes_left_out: Vec<figure::Note>,
     pub choices: Vec<AnswerChoice>,
     pub is_asking: bool,
     pub hides_picture: bool,
@@ -95,6 +97,10 @@ impl ExerciseLesson {
         }
 
         shown.caption = exercise.figure.caption_in((!shown.is_open()).then_some(index)).map(str::to_owned);
+
+        if !shown.is_open() {
+            shown.notes_left_out.clone_from(&self.notes_left_out[index]);
+        }
 
         // Explain why the learner's changes are gone, until there is a verdict or the learner acts again.
         if page.has_undone && shown.feedback.is_good.is_none() && runner.moves().next().is_none() {

@@ -7,21 +7,21 @@ use figure::Note;
 use messages::Language;
 use picture::{Area, Item, Part, Picture, Shape, Tone};
 
-use super::aliases::{self, Successor};
-
 /// The id prefixes that are tried, in this order, to find a note's target by name.
 const KINDS: [&str; 9] = ["consumer:", "producer:", "partition:", "bar:", "group:", "topic:", "key:", "rack:", ""];
 /// The length of the shortest target that can match a part of a label.
-pub(super) const PHRASE_MIN: usize = 3;
+const PHRASE_MIN: usize = 3;
 const OFFSET_REACH: f32 = 8.0;
 
-/// Returns the area in which the note's target is drawn. The words of earlier releases are tried last.
+/// Returns the area in which the note's target is drawn.
 pub fn find(picture: &Picture, note: &Note) -> Option<Area> {
     let items = candidates(picture, note);
-    find_current(&items, note).or_else(|| numbered_partition(&items, &note.target)).or_else(|| {
-        let Successor { item, line } = aliases::find(&items, &note.target)?;
-        Some(line.map_or_else(|| body(item), |line| chip_or_line(item, line)))
-    })
+    by_name_or_label(&items, note).or_else(|| numbered_partition(&items, &note.target))
+}
+
+/// Returns the notes whose target the picture does not draw.
+pub fn left_out(picture: &Picture, notes: &[Note]) -> Vec<Note> {
+    notes.iter().filter(|note| find(picture, note).is_none()).cloned().collect()
 }
 
 /// Returns the items that a note may point at.
@@ -39,7 +39,7 @@ fn candidates<'a>(picture: &'a Picture, note: &Note) -> Vec<&'a Item> {
 }
 
 /// Finds the target by an item's name, or by the words that the picture draws.
-fn find_current(items: &[&Item], note: &Note) -> Option<Area> {
+fn by_name_or_label(items: &[&Item], note: &Note) -> Option<Area> {
     let lower = note.target.to_ascii_lowercase();
     let broker = lower.strip_prefix("broker").and_then(|id| id.trim_start_matches(['-', '_']).parse::<u32>().ok());
     let names = KINDS.iter().map(|kind| format!("{kind}{}", note.target));
@@ -67,7 +67,7 @@ pub fn with_names(mut picture: Picture, notes: &[Note], in_english: &dyn Fn() ->
     }
     let english = std::cell::LazyCell::new(in_english);
     for note in notes {
-        if find_current(&candidates(&picture, note), note).is_some() {
+        if by_name_or_label(&candidates(&picture, note), note).is_some() {
             continue;
         }
         let Some(area) = find(&english, note) else { continue };
@@ -93,7 +93,7 @@ fn body(item: &Item) -> Area {
 }
 
 /// Returns the content of a visible text.
-pub(super) fn words(part: &Part) -> Option<String> {
+fn words(part: &Part) -> Option<String> {
     let Shape::Text(text) = &part.shape else { return None };
     Some(text.content()).filter(|content| !content.is_empty() && part.opacity > 0.0)
 }
