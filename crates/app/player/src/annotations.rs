@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::Callout;
-use picture::{Action, Area, Item, ItemId, Part, Picture, Point, Shape, Tone, font, point, text};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Point, Shape, Tone, ViewChange, font, point, text};
 
 use crate::offered::{self, keep_buttons};
 
@@ -75,7 +75,7 @@ impl Annotations {
                 |item: &&mut Rc<Item>| matches!(item.id.parse(), Ok(ItemId::Producer(_) | ItemId::Consumer(_)));
             for client in picture.items.iter_mut().filter(is_client).map(Rc::make_mut) {
                 client.menu.clear();
-                client.click = Some(Action::Select(client.id.clone()));
+                client.click = Some(Action::View(ViewChange::Select(client.id.clone())));
             }
         }
 

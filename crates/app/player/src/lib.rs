@@ -5,7 +5,6 @@
 
 mod animation;
 mod annotations;
-mod click;
 pub mod comparison;
 mod conflicts;
 mod cursor;
@@ -40,7 +39,6 @@ mod transport;
 mod viewport;
 
 pub use annotations::without_controls;
-pub use click::commands_of;
 pub use conflicts::refuse_conflict;
 pub use course::{Diagnostic, Report, Severity};
 pub use drag::Drag;

@@ -6,7 +6,7 @@ use course::suggest;
 use course::template::replace_names;
 use messages::tr;
 use moves::actions::Verb;
-use picture::{Action, Area, Control, ControlKind, DropZone, Item, MoveId, Picture, Segment};
+use picture::{Action, Area, Control, ControlKind, DropZone, Item, MoveId, Picture, Segment, ViewChange};
 use views::Press;
 
 /// The id suffix for the minus button of a plus/minus control. The plus button uses the control's own id.
@@ -52,8 +52,8 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
     let mut all = Vec::new();
     let mut add = |name: Option<MoveId>, label: &str, action: &Action, area: Area| {
         let name = match action {
-            Action::Refuse(_) | Action::Drag(_) | Action::Follow(_) => None,
-            Action::Set(setting, value) if setting != views::QUERY => Some(MoveId::setting(setting, value)),
+            Action::Refuse(_) | Action::Drag(_) | Action::View(ViewChange::Follow(_)) => None,
+            Action::Set(setting, value) => Some(MoveId::setting(setting, value)),
             _ => name,
         };
         if let Some(id) = name {
@@ -195,9 +195,7 @@ pub(crate) fn remove_switches(picture: &mut Picture, settings: &[String]) {
 
 /// Returns the control that changes a setting.
 pub(crate) fn switch_for<'a>(picture: &'a Picture, name: &str) -> Option<&'a Control> {
-    // The storage view's tabs also set the query, but only its text field accepts arbitrary values.
-    let may_set = |control: &&Control| name != views::QUERY || matches!(control.kind, ControlKind::Field { .. });
-    picture.controls.iter().filter(may_set).find(|control| match &control.kind {
+    picture.controls.iter().find(|control| match &control.kind {
         ControlKind::Field { setting, .. } | ControlKind::Libraries { setting } => setting == name,
         _ => control.actions().iter().any(|action| matches!(action, Action::Set(setting, _) if setting == name)),
     })
@@ -234,6 +232,10 @@ pub(crate) fn place_of(picture: &Picture, action: &Action) -> Option<Area> {
     let item = || picture.items.iter().find(|item| item.click.as_ref() == Some(action)).map(|item| item.bounds());
     let any = || offered(picture).into_iter().find(|offer| offer.action == *action).map(|offer| offer.area);
     let exact = button.map(|button| button.area).or_else(item).or_else(any);
-    let Action::Set(name, _) = action else { return exact };
+    let name = match action {
+        Action::Set(name, _) => name,
+        Action::View(ViewChange::Query(_)) => picture::QUERY,
+        _ => return exact,
+    };
     exact.or_else(|| Some(switch_for(picture, name)?.area))
 }

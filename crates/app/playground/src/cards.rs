@@ -15,7 +15,7 @@ mod workload;
 
 use engine::{Command, InputError, Snapshot};
 use moves::actions::{Offer, Starts, State, Verb, library_switch};
-use picture::{Action, Area, Control, ControlKind, Item, ItemId, MoveId, Picture, Segment};
+use picture::{Action, Area, Control, ControlKind, Item, ItemId, MoveId, Picture, Segment, ViewChange};
 use player::Player;
 use views::{libraries, offer_entry};
 
@@ -187,7 +187,7 @@ pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[Segment]) ->
 /// Finds the item with this id. If that item is not drawn, finds an item that selects this id when clicked. For
 /// example, clicking a coordinator selects its broker.
 pub fn item_of<'a>(picture: &'a Picture, id: &str) -> Option<&'a Item> {
-    let selects_it = |item: &&Item| matches!(&item.click, Some(Action::Select(own)) if own == id);
+    let selects_it = |item: &&Item| matches!(&item.click, Some(Action::View(ViewChange::Select(own))) if own == id);
     picture.item(id).or_else(|| picture.items.iter().map(|item| &**item).find(selects_it))
 }
 
@@ -195,8 +195,7 @@ pub fn item_of<'a>(picture: &'a Picture, id: &str) -> Option<&'a Item> {
 /// at the far end of a topic's heading.
 pub fn anchor(picture: &Picture, id: &str) -> Option<Area> {
     let item = item_of(picture, id)?.bounds();
-    let opens_it =
-        |control: &&Control| matches!(&control.kind, ControlKind::Button(Action::Select(own), _) if own == id);
+    let opens_it = |control: &&Control| matches!(&control.kind, ControlKind::Button(Action::View(ViewChange::Select(own)), _) if own == id);
     let button = picture.controls.iter().find(opens_it).map(|control| control.area);
     Some(button.filter(|button| button.x >= item.right()).unwrap_or(item))
 }

@@ -261,20 +261,18 @@ impl Workbench {
     /// # Errors
     /// A command's or the view's own.
     pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
-        if let Action::Run(_) = action {
-            return self.give(player, player::commands_of(action)?);
-        }
-        if let Action::Set(name, value) = action
-            && name != views::QUERY
-        {
-            return match live::split(name) {
+        match action {
+            Action::Run(_) => self.give(player, views::click::commands(action).to_vec()),
+            Action::Set(name, value) => match live::split(name) {
                 Some((name, target)) => self.set_now(player, name, &target, value),
                 None => self.set(player, name, value),
-            };
+            },
+            _ => {
+                let result = player.perform(action);
+                self.follow(player);
+                result
+            }
         }
-        let result = player.perform(action);
-        self.follow(player);
-        result
     }
 
     /// Changes a setting of a running topic, client or group. What has happened so far stays as it is.

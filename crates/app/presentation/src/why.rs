@@ -6,7 +6,7 @@ mod result;
 use engine::{Moment, Scenario, Time};
 use explain::{Color, Explanation, Source};
 use messages::tr;
-use picture::{Action, Picture};
+use picture::{Action, Picture, ViewChange};
 use player::Player;
 use views::{Countdown, Question, View, WHY};
 
@@ -99,7 +99,7 @@ pub struct Why {
 pub fn offered_in(picture: &Picture, side: usize) -> Option<Question<'_>> {
     let actions = picture.controls.iter().find(|control| control.id == WHY)?.actions();
     actions.into_iter().find_map(|action| match action {
-        Action::Show(_, value) => Question::parse(value).filter(|question| question.side == side),
+        Action::View(ViewChange::Show(_, value)) => Question::parse(value).filter(|question| question.side == side),
         _ => None,
     })
 }

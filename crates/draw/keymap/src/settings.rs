@@ -6,7 +6,7 @@ use std::fmt;
 use messages::Language;
 use partitioner::encoding::Encoding;
 use partitioner::{Client, key_list};
-use picture::{Action, ItemId};
+use picture::{Action, ItemId, ViewChange};
 
 use crate::descriptions;
 use crate::map::{Baseline, Key, KeyMap, Mapping, SAMPLE_KEYS};
@@ -86,14 +86,12 @@ impl KeyMap {
                     self.selected = keys(value)?.pop();
                 }
             }
-            Action::Select(id) => {
+            Action::View(ViewChange::Select(id)) => {
                 let key = ItemId::key_in(id);
                 let was_selected = self.selected.as_deref() == key;
                 self.selected = if was_selected { None } else { key.map(str::to_owned) };
             }
-            Action::FindLibrary(_) | Action::Focus(_) | Action::Run(_) | Action::SeekAlong(..) => {}
-            Action::Show(..) | Action::Skip(_) | Action::Reset | Action::Refuse(_) => {}
-            Action::Seek(..) | Action::Insert(_) | Action::Drag(_) | Action::Board(_) | Action::Follow(_) => {}
+            _ => {}
         }
         Ok(())
     }

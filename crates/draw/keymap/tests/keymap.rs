@@ -6,7 +6,7 @@ use messages::{Catalog, Language, Message};
 use partitioner::encoding::Encoding;
 use partitioner::{Decision, KeyRule, key_list};
 use picture::check::flaws;
-use picture::{Action, ControlKind, Picture, Size, Tone, tween};
+use picture::{Action, ControlKind, Picture, Size, Tone, ViewChange, tween};
 
 const WIDGET: Size = Size::new(638.0, 400.0);
 const TABS: [Size; 3] = [Size::new(357.0, 492.0), Size::new(718.0, 570.0), Size::new(1284.0, 450.0)];
@@ -87,7 +87,7 @@ fn counts_include_the_keys_that_are_not_drawn() {
 #[test]
 fn the_selected_key_shows_its_arithmetic_before_and_now() {
     let mut map = changed(&map(&[("keys", "user-1..6")]), "partitions", "6");
-    map.perform(&Action::Select("key:user-5".to_owned())).expect("a selection is never refused");
+    map.perform(&Action::View(ViewChange::Select("key:user-5".to_owned()))).expect("a selection is never refused");
     let words = label(&map.draw(WIDGET), "arithmetic");
     assert!(
         words.contains("1801817326 mod 3 = partition 1") && words.contains("1801817326 mod 6 = partition 4"),

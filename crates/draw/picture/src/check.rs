@@ -159,7 +159,7 @@ fn check_controls(picture: &Picture, report: &mut impl FnMut(Rule, String)) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Action, Control, ControlKind, Size, Tone, point, text};
+    use crate::{Action, Control, ControlKind, Size, Tone, ViewChange, point, text};
 
     fn chip(id: &str, x: f32, label: &str) -> Item {
         let body = Area::new(x, 10.0, 60.0, 24.0);
@@ -185,7 +185,7 @@ mod tests {
         let lid = Part::rect(Area::new(0.0, 0.0, 50.0, 50.0), 0.0).fill(Tone::Panel);
         assert_eq!(with(Item::new("lid").with(lid)), [Rule::Covered]);
         assert_eq!(broken(Vec::new(), Vec::new(), "carol"), [Rule::Missing]);
-        let kind = ControlKind::button(Action::Select("alice".to_owned()));
+        let kind = ControlKind::button(Action::View(ViewChange::Select("alice".to_owned())));
         let button = Control::new("go", "Go", kind).at(Area::new(0.0, 0.0, 60.0, 30.0));
         assert_eq!(broken(Vec::new(), vec![button], "alice"), [Rule::Overlap]);
     }

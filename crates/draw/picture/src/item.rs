@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::action::Action;
+use crate::action::{Action, ViewChange};
 use crate::color::Tone;
 use crate::geometry::{Area, Point};
 use crate::part::{Part, Shape};
@@ -186,7 +186,7 @@ impl Item {
     /// Selected by a click.
     #[must_use]
     pub fn selectable(self) -> Item {
-        Item { click: Some(Action::Select(self.id.clone())), ..self }
+        Item { click: Some(Action::View(ViewChange::Select(self.id.clone()))), ..self }
     }
 
     /// With an action for a click.

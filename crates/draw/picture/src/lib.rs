@@ -6,6 +6,7 @@
 mod action;
 pub mod check;
 mod color;
+mod commands;
 mod control;
 pub mod font;
 mod geometry;
@@ -27,8 +28,9 @@ mod svg;
 mod tally;
 mod tween;
 
-pub use action::{Action, BoardMove, Handle};
+pub use action::{Action, BoardMove, Handle, QUERY, ViewChange};
 pub use color::{Color, Shade, Theme, Tone};
+pub use commands::Commands;
 pub use control::{ButtonStyle, ButtonVariant, Control, ControlKind};
 pub use font::Face;
 pub use geometry::{Area, Point, Size, along, curve, point};

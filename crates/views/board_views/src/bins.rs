@@ -6,7 +6,7 @@ use moves::actions::Verb;
 use moves::board::BoardKind;
 use picture::{
     Action, Area, BoardMove, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Item, Part, Picture, Shade, Text,
-    Tone,
+    Tone, ViewChange,
 };
 use viewkit::{Font, Press, font_size};
 
@@ -25,7 +25,7 @@ fn bin(model: &Model<'_>, cell: &Cell) -> Item {
 
     // Outline the bins that accept the held tile, and emphasize the one under the pointer.
     let click = model.put_held(cell.bin);
-    let is_open = matches!(click, Some(Action::Board(_)));
+    let is_open = matches!(click, Some(Action::View(ViewChange::Board(_))));
     let body = Part::rect(cell.area, 10.0).fill(tone.shade(Shade::Wash));
     let body = match model.pointer() {
         Some(at) if is_open && cell.area.contains(at) => body.fill(tone.shade(Shade::Tint)).stroke(Tone::Accent, 3.0),
@@ -90,7 +90,7 @@ fn rack_button(model: &Model<'_>, rack: &str, area: Area) -> Control {
     let wordings = [format!("Fail rack {rack}"), format!("Fail {rack}"), "Fail".to_owned()];
     let words = Font::BODY_BOLD.choose(&wordings, area.width - 24.0);
     let style = ButtonStyle::text(words, ButtonVariant::Toggle(is_down));
-    let kind = ControlKind::Button(Action::Board(BoardMove::Fail(rack.to_owned())), style);
+    let kind = ControlKind::Button(Action::View(ViewChange::Board(BoardMove::Fail(rack.to_owned()))), style);
     Control::new(format!("fail:{rack}"), &wordings[0], kind)
         .named(Press::of(if is_down { Verb::RestoreRack } else { Verb::FailRack }).on(&format!("rack:{rack}")))
         .at(Area::around(area.center(), area.width, area.height.min(TARGET)))

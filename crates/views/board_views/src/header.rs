@@ -3,7 +3,7 @@
 //! A board is a puzzle in which the learner places tiles (partitions or replicas) in bins (consumers or brokers).
 
 use boardlab::Tile;
-use picture::{Action, Area, BoardMove, ButtonStyle, ButtonVariant, Control, ControlKind, Picture};
+use picture::{Action, Area, BoardMove, ButtonStyle, ButtonVariant, Control, ControlKind, Picture, ViewChange};
 use viewkit::{Claim, Context, Press, header};
 
 use crate::claim::BoardClaim;
@@ -28,7 +28,7 @@ fn check_button(model: &Model<'_>) -> Control {
         _ if model.state.is_solved => {
             (Action::Refuse("Press \"Try again\" to start over.".into()), ButtonVariant::Plain)
         }
-        0 => (Action::Board(BoardMove::Check), ButtonVariant::Primary),
+        0 => (Action::View(ViewChange::Board(BoardMove::Check)), ButtonVariant::Primary),
         _ => (Action::Refuse(format!("Place every {} first.", words::noun(model))), ButtonVariant::Plain),
     };
     Control::new("check", "Check", ControlKind::Button(action, ButtonStyle::text("Check", variant))).named(Press::CHECK)

@@ -4,7 +4,7 @@
 
 use boardlab::{Puzzle, TRAY, Tile};
 use moves::board::{BoardKind, Score};
-use picture::{Action, BoardMove, Point, Tone, point};
+use picture::{Action, BoardMove, Point, Tone, ViewChange, point};
 use viewkit::names::ConsumerTones;
 use viewkit::{BoardState, Input, Subject};
 
@@ -119,7 +119,10 @@ impl<'a> Model<'a> {
         let moved = &self.puzzle.tiles[tile];
         let [title, _] = self.titles(bin);
         if bin.is_none_or(|bin| self.puzzle.allows(&self.placement, tile, bin)) {
-            return Action::Board(BoardMove::Place { tile: moved.name.clone(), bin: self.bin_id(bin).to_owned() });
+            return Action::View(ViewChange::Board(BoardMove::Place {
+                tile: moved.name.clone(),
+                bin: self.bin_id(bin).to_owned(),
+            }));
         }
         let name = self.puzzle.partition_name(moved);
         Action::Refuse(match self.kind {

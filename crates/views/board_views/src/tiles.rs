@@ -4,7 +4,9 @@
 
 use boardlab::Tile;
 use moves::board::BoardKind;
-use picture::{Action, Area, Dash, DropZone, Icon, Item, Part, Picture, Segment, Shade, Size, Tone, point, text};
+use picture::{
+    Action, Area, Dash, DropZone, Icon, Item, Part, Picture, Segment, Shade, Size, Tone, ViewChange, point, text,
+};
 use viewkit::{Font, Press, font_size};
 
 use crate::layout::{Cell, Layout, TWO_LINES};
@@ -97,8 +99,8 @@ fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
     }
 
     // Tiles may cover most of a bin, so a tap on a tile is treated as a tap on its bin.
-    let put = model.put_held(bin).filter(|action| matches!(action, Action::Board(_)));
-    item.named("tile", Tone::Ink).on_click(put.unwrap_or_else(|| Action::Select(tile_id(tile))))
+    let put = model.put_held(bin).filter(|action| matches!(action, Action::View(ViewChange::Board(_))));
+    item.named("tile", Tone::Ink).on_click(put.unwrap_or_else(|| Action::View(ViewChange::Select(tile_id(tile)))))
 }
 
 fn face(model: &Model<'_>, index: usize, area: Area) -> Vec<Part> {

@@ -53,7 +53,7 @@ use crate::folding;
 use claim::Claim;
 use model::{Model, Replica};
 use query::Query;
-pub use query::{QUERY, parse_query};
+pub use query::parse_query;
 use toolbar::Toolbar;
 
 pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];

@@ -15,7 +15,7 @@ use keymap::{Baseline, Controls, Headline, KeyMap, Mapping, Overlay};
 use messages::{tr, trn};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Text, Tone, marks};
+use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Text, Tone, ViewChange, marks};
 use viewkit::buttons::is_listed;
 use viewkit::layout::Attention;
 use viewkit::logs::Topic;
@@ -425,7 +425,8 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
         names.retain(|other| *other != name(source));
         let entry = |name: String| {
             let label = input.subject.label(&name);
-            Segment::new(tr!("Show {name}", name = label), Action::Focus(name.clone())).named(Press::FOCUS.with(&name))
+            Segment::new(tr!("Show {name}", name = label), Action::View(ViewChange::Focus(name.clone())))
+                .named(Press::FOCUS.with(&name))
         };
         names.into_iter().take(MENU_MAX).map(entry).collect::<Vec<_>>()
     };

@@ -38,7 +38,7 @@ mod waits;
 
 use std::rc::Rc;
 
-use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Picture, Segment};
+use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Picture, Segment, ViewChange};
 use viewkit::{Aspects, Definition, Input, Outcome, Press, SIZE_MIN, Scope, header, live, side_by_side, switches};
 
 use application::Application;
@@ -104,7 +104,9 @@ fn chooser(all: &[Application], shown: &Application) -> Option<Control> {
         let instance = &other.instances[0].name;
         let topics = format!("{} to {}", units::list(&other.inputs), other.output);
         let name = Press::FOCUS.with(instance);
-        Segment::new(topics, Action::Focus(instance.clone())).named(name).chosen(std::ptr::eq(other, shown))
+        Segment::new(topics, Action::View(ViewChange::Focus(instance.clone())))
+            .named(name)
+            .chosen(std::ptr::eq(other, shown))
     };
     let kind = ControlKind::Menu(all.iter().map(entry).collect(), ButtonStyle::default());
     (all.len() > 1).then(|| Control::new("application", "Application", kind))

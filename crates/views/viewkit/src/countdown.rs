@@ -4,7 +4,7 @@ use std::f32::consts::TAU;
 
 use engine::snapshot::{Timer, TimerKind};
 use engine::{Duration, Time};
-use messages::{Language, tr};
+use messages::tr;
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Part, Picture, Point, Shade, Tone,
 };

@@ -10,7 +10,7 @@ mod deadline;
 use std::rc::Rc;
 
 use messages::{Language, tr};
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Size};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Size, ViewChange};
 
 use crate::outcome::SharedClaim;
 use crate::terms::Term;
@@ -200,7 +200,7 @@ pub fn details(input: &Input<'_>, layers: &[&str]) -> Option<Control> {
 fn details_switch(input: &Input<'_>, layers: &[&str]) -> Option<Control> {
     let shown = input.subject.layers.as_ref()?;
     let is_on = input.subject.options.shows_details;
-    let action = Action::Show(DETAILS.to_owned(), if is_on { "off" } else { "on" }.to_owned());
+    let action = Action::View(ViewChange::Show(DETAILS.to_owned(), if is_on { "off" } else { "on" }.to_owned()));
     let kind = ControlKind::Button(action, ButtonStyle::text(tr!("Details"), ButtonVariant::Toggle(is_on)));
     let hides_layers = layers.iter().any(|layer| shown.iter().all(|other| other != layer));
     hides_layers.then(|| Control::new(DETAILS, tr!("Details"), kind).named(Press::DETAILS))

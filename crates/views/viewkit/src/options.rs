@@ -5,7 +5,7 @@
 
 use engine::Time;
 
-/// The option names that [`picture::Action::Show`] accepts.
+/// The option names that [`picture::ViewChange::Show`] accepts.
 pub const DETAILS: &str = "details";
 pub const HEADLINE: &str = "headline";
 pub const EXPLANATION: &str = "explanation";
@@ -91,7 +91,7 @@ impl Headline {
 }
 
 impl Options {
-    /// Applies a [`picture::Action::Show`]. `name` is always valid, because only the views' controls create these
+    /// Applies a [`picture::ViewChange::Show`]. `name` is always valid, because only the views' controls create these
     /// actions.
     pub fn show(&mut self, name: &str, value: &str) {
         match name {

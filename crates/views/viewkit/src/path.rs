@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use engine::Time;
 use engine::event::Record;
-use picture::{Action, Item, ItemId, RecordPlace, Tone};
+use picture::{Action, Item, ItemId, RecordPlace, Tone, ViewChange};
 
 pub use highlight::highlight;
 
@@ -70,9 +70,9 @@ pub fn place_of(partition: &str, offset: u64, record: &Record) -> RecordPlace {
 pub fn clicks(item: &Item) -> Vec<Action> {
     let Some(place) = &item.record else { return Vec::from_iter(item.click.clone()) };
     let selects_key = |action: &Action| match action {
-        Action::Select(id) => id == "keyless" || ItemId::key_in(id).is_some(),
+        Action::View(ViewChange::Select(id)) => id == "keyless" || ItemId::key_in(id).is_some(),
         _ => false,
     };
     let own = item.click.clone().filter(|action| !selects_key(action));
-    own.into_iter().chain([Action::Follow(Rc::clone(place))]).collect()
+    own.into_iter().chain([Action::View(ViewChange::Follow(Rc::clone(place)))]).collect()
 }

@@ -5,8 +5,10 @@
 
 use std::rc::Rc;
 
-use messages::{Language, tr};
-use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shade, Size, Text, Tone, text};
+use messages::tr;
+use picture::{
+    Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shade, Size, Text, Tone, ViewChange, text,
+};
 
 use crate::layout::{Extent, UNLIMITED};
 use crate::options::SHOWN_RUN;
@@ -239,7 +241,9 @@ fn insert(whole: &mut Picture, part: Picture, area: Area, side: usize, title: &s
         let default_parent = || if item.label.is_some() { heading.clone() } else { None };
         item.motion.awaits = item.motion.awaits.map(own);
         let parent = item.parent.map(own).or_else(default_parent);
-        let click = item.click.filter(|action| side == 0 || matches!(action, Action::Select(_) | Action::Focus(_)));
+        let click = item.click.filter(|action| {
+            side == 0 || matches!(action, Action::View(ViewChange::Select(_)) | Action::View(ViewChange::Focus(_)))
+        });
         let menu = if side == 0 { item.menu } else { Vec::new() };
         whole.add(Item { id: own(item.id), parent, click, menu, ..item });
     }
@@ -264,7 +268,7 @@ fn labels(titles: &[String], area: Area) -> Vec<String> {
 
 fn switch(labels: &[String], shown: usize) -> Control {
     let segment = |side: usize| {
-        let action = Action::Show(SHOWN_RUN.to_owned(), side.to_string());
+        let action = Action::View(ViewChange::Show(SHOWN_RUN.to_owned(), side.to_string()));
         let name = Press::SHOW_RUN.with(&(side + 1).to_string());
         Segment::new(&labels[side], action).named(name).chosen(side == shown)
     };

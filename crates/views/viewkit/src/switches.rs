@@ -6,7 +6,7 @@ use messages::{tr, trn};
 use moves::variation;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture, Segment, text};
 
-use crate::{Font, Input, Press, gap, live};
+use crate::{Font, Input, gap, live};
 
 const GAP: f32 = gap::LARGE;
 /// For how long after a switch the outcome explains it.

@@ -4,13 +4,13 @@ mod placement;
 
 use explain::{Color, Explanation, Kind, Source};
 use messages::{tr, trn};
-use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Segment};
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Segment, ViewChange};
 
 use crate::options::EXPLANATION;
 use crate::{Input, Outcome, titles};
 pub use placement::{Lines, Texts, headline, place};
 
-/// The id of the "Why?" button, and the name in its [`Action::Show`]. The action's value is a [`Question`].
+/// The id of the "Why?" button, and the name in its [`picture::ViewChange::Show`]. The action's value is a [`Question`].
 pub const WHY: &str = "why";
 /// The id of the menu of other situations.
 pub const MORE: &str = "more-explanations";
@@ -32,7 +32,7 @@ impl<'a> Question<'a> {
     }
 
     fn action(self) -> Action {
-        Action::Show(WHY.to_owned(), format!("{}/{}", self.side, self.id))
+        Action::View(ViewChange::Show(WHY.to_owned(), format!("{}/{}", self.side, self.id)))
     }
 }
 
@@ -66,7 +66,10 @@ fn buttons(input: &Input<'_>, outcome: &Outcome) -> Vec<Control> {
     let mut entries = Vec::new();
     for other in input.explanations().iter() {
         if other.source < Source::Routine && Some(other.id()) != id {
-            entries.push(Segment::new(&other.headline[0], Action::Show(EXPLANATION.to_owned(), other.id())));
+            entries.push(Segment::new(
+                &other.headline[0],
+                Action::View(ViewChange::Show(EXPLANATION.to_owned(), other.id())),
+            ));
         }
     }
 

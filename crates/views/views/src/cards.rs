@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use picture::{Action, ItemId, Picture};
+use picture::{Action, ItemId, Picture, ViewChange};
 use viewkit::Input;
 
 /// Whether the item with this id has a card of actions.
@@ -17,7 +17,7 @@ pub fn selectable(mut picture: Picture, input: &Input<'_>) -> Picture {
     }
     for item in &mut picture.items {
         if item.click.is_none() && item.label.is_some() && has_card(&item.id) {
-            Rc::make_mut(item).click = Some(Action::Select(item.id.clone()));
+            Rc::make_mut(item).click = Some(Action::View(ViewChange::Select(item.id.clone())));
         }
     }
     picture

@@ -8,7 +8,7 @@ mod faults;
 mod no_coordinator;
 mod registry;
 
-pub use broker_views::storage::{QUERY, parse_query};
+pub use broker_views::storage::parse_query;
 pub use cards::has_card;
 pub use client_views::offsets;
 pub use faults::with_fault_beats;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use client_logs::incident::Incident;
 use log_report::wording;
-use picture::{Action, Size};
+use picture::{Action, Size, ViewChange};
 use ui::controls::{Choice, Select};
 use ui::figure::PictureFigure;
 use ui::figure::observe::use_width;
@@ -97,7 +97,7 @@ fn Timeline(SelectionProps { incident, selected, onselect }: &SelectionProps) ->
         log_report::timeline(incident, *selected, size.width).unwrap_or_default()
     });
     let on_action = use_callback(onselect.clone(), |action: Action, onselect| {
-        if let Action::Select(id) = action
+        if let Action::View(ViewChange::Select(id)) = action
             && let Some(index) = log_report::event_of_item(&id)
         {
             onselect.emit(index);

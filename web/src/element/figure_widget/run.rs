@@ -7,7 +7,7 @@ use course::{LinkScenario, LinkWriter, Settings, Shared};
 use embedding::options::Options;
 use figure::Note;
 use messages::Language;
-use picture::Action;
+use picture::{Action, ViewChange};
 use player::Player;
 use player::figures::{Alternatives, FigureError, FigureRun, OnScreen, Timing};
 use slices::Slices;
@@ -196,7 +196,7 @@ impl FigureBody for RunStage {
         let notes_left_out = self.notes_left_out.clone();
         let on_action = Callback::from(move |action| {
             let done = stage.session.apply(|player| stage.run().perform(player, &action));
-            if matches!(action, Action::Show(..)) {
+            if matches!(action, Action::View(ViewChange::Show(..))) {
                 stage.state.refit(None);
             }
             done.map_err(Refusal::from)

@@ -1,7 +1,7 @@
 //! The answer to "Which client wrote this?": the key map, the fix and the libraries.
 
 use keylab::{ConfigLine, Diagnosis, Writer};
-use picture::{Action, ItemId, Size};
+use picture::{Action, ItemId, Size, ViewChange};
 use ui::controls::copy;
 use ui::figure::SavableFigure;
 use units::{count, grouped};
@@ -21,7 +21,7 @@ pub struct DiagnosisProps {
 pub fn DiagnosisFigure(props: &DiagnosisProps) -> Html {
     let key = use_state(|| None::<String>);
     let on_action = use_callback(key.setter(), |action: Action, key| {
-        if let Action::Select(id) = action {
+        if let Action::View(ViewChange::Select(id)) = action {
             key.set(ItemId::key_in(&id).map(str::to_owned));
         }
         Ok(())

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use keylab::{Comparison, Plan};
-use picture::{Action, ItemId, Size};
+use picture::{Action, ItemId, Size, ViewChange};
 use ui::controls::{Choice, Segments, Select};
 use ui::figure::SavableFigure;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_force_update, use_mut_ref};
@@ -51,7 +51,7 @@ pub fn KeyFigure(props: &KeyFigureProps) -> Html {
     let on_client = switch(|now, id| partitioner::client(id).map(|client| now.with_client(client)));
     let on_count = switch(|now, count| count.parse().ok().map(|count| now.with_partitions(count)));
     let on_action = use_callback((), move |action: Action, ()| {
-        if let Action::Select(id) = action {
+        if let Action::View(ViewChange::Select(id)) = action {
             chosen.borrow_mut().key = ItemId::key_in(&id).map(str::to_owned);
             redraw.force_update();
         }

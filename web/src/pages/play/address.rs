@@ -68,7 +68,7 @@ pub async fn open(wanted: &Wanted, playground: &Playground) -> Result<(), InputE
     match wanted {
         Wanted::Link(link) => {
             // A link does not say which layers its author saw, so it shows all.
-            let details = picture::Action::Show(views::DETAILS.to_owned(), "on".to_owned());
+            let details = picture::Action::View(picture::ViewChange::Show(views::DETAILS.to_owned(), "on".to_owned()));
             playground.session().apply(|player| player.perform(&details))?;
             open_link(playground, link, Provenance::default()).await
         }

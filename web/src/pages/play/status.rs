@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use picture::Action;
+use picture::{Action, ViewChange};
 use playground::hints::{self, Hint};
 use playground::{Report, WhatIf, Workbench};
 use ui::controls::{Choice, Select};
@@ -76,7 +76,10 @@ pub fn FocusPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let choices: Rc<[Choice]> = [Choice::new("", "Automatic")].into_iter().chain(named).collect();
     let playground = playground.clone();
     let onselect = Callback::from(move |name: AttrValue| {
-        playground.report(playground.update(|bench, player| bench.perform(player, &Action::Focus(name.to_string()))));
+        playground.report(
+            playground
+                .update(|bench, player| bench.perform(player, &Action::View(ViewChange::Focus(name.to_string())))),
+        );
     });
     html! { <Select legend="Focus" {choices} selected={focus} {onselect} /> }
 }

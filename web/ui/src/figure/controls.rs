@@ -1,7 +1,7 @@
 //! The controls of a picture as real buttons and fields.
 
 use messages::{Language, tr};
-use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind};
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, ViewChange};
 use web_sys::{Element, HtmlInputElement};
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, Properties, TargetCast, classes, component, html, use_effect_with,
@@ -85,7 +85,7 @@ impl ControlBoxProps {
         let text = self.control.text();
         let is_menu = match kind {
             // On a page without cards, an item's "…" button opens the item's menu.
-            ControlKind::Button(Action::Select(item), _) => {
+            ControlKind::Button(Action::View(ViewChange::Select(item)), _) => {
                 style.icon == Some(picture::Icon::More) && !self.surface.has_card(item)
             }
             _ => matches!(kind, ControlKind::Menu(..)),
@@ -144,9 +144,7 @@ impl ControlBoxProps {
                 return;
             }
             let is_accepted = props.perform(|kind| match kind {
-                ControlKind::Field { setting, prefix } => {
-                    Some(Action::Set(setting.clone(), format!("{prefix}{typed}")))
-                }
+                ControlKind::Field { setting, prefix } => Some(Action::assigning(setting, &format!("{prefix}{typed}"))),
                 _ => None,
             });
             if is_accepted {

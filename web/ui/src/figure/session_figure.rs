@@ -1,7 +1,7 @@
 //! The figure of a running simulation, in whichever view its player shows.
 
 use engine::Time;
-use picture::Action;
+use picture::{Action, ViewChange};
 use views::View;
 use yew::{
     AttrValue, Callback, Html, Properties, classes, component, html, use_callback, use_effect_with, use_memo,
@@ -73,7 +73,7 @@ pub fn Figure(props: &FigureProps) -> Html {
     });
     let inputs = (session.clone(), props.on_action.clone(), explained.setter(), is_explaining);
     let on_action = use_callback(inputs, |action, (session, on_action, explained, is_explaining)| match action {
-        Action::Show(name, question) if name == views::WHY => {
+        Action::View(ViewChange::Show(name, question)) if name == views::WHY => {
             session.apply(|player| {
                 player.pause_for_panel();
                 player.set_path(None);
@@ -83,7 +83,7 @@ pub fn Figure(props: &FigureProps) -> Html {
             explained.set((!closes).then(|| question.into()));
             Ok(())
         }
-        Action::Follow(_) => {
+        Action::View(ViewChange::Follow(_)) => {
             explained.set(None);
             perform(session, None, action)
         }
@@ -119,7 +119,7 @@ pub fn Figure(props: &FigureProps) -> Html {
 fn perform(session: &Session, on_action: Option<&OnAction>, action: Action) -> Result<(), Refusal> {
     // Lessons and widgets know a change of a running producer only as its commands.
     let Some(action) = session.read(|player| player.resolve_library(action)) else { return Ok(()) };
-    let chooses_headline = matches!(&action, Action::Show(name, _) if name == views::EXPLANATION);
+    let chooses_headline = matches!(&action, Action::View(ViewChange::Show(name, _)) if name == views::EXPLANATION);
     match (action, on_action) {
         // The surface has narrowed the axis to the time under the pointer.
         (Action::SeekAlong(time, _), _) => {

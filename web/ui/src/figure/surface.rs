@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use messages::Language;
-use picture::{Action, Area, Control, ControlKind, Item, Picture, Point, RecordPlace, Segment, Size, Tone};
+use picture::{Action, Area, Control, ControlKind, Item, Picture, Point, RecordPlace, Segment, Size, Tone, ViewChange};
 use presentation::figure::outline::{self, Row};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -230,10 +230,12 @@ impl Surface {
     pub fn click_nothing(&self, on_action: &super::OnAction) {
         let followed = self.0.borrow().followed.clone();
         if let Some(place) = followed {
-            self.perform("", Area::default(), Action::Follow(place), on_action);
+            self.perform("", Area::default(), Action::View(ViewChange::Follow(place)), on_action);
         }
         match self.overlay().selected.filter(|id| self.has_card(id)) {
-            Some(id) => _ = self.perform(&id, Area::default(), Action::Select(id.to_string()), on_action),
+            Some(id) => {
+                _ = self.perform(&id, Area::default(), Action::View(ViewChange::Select(id.to_string())), on_action)
+            }
             None => self.dismiss(),
         }
     }
@@ -270,11 +272,11 @@ impl Surface {
             return;
         }
         let Overlay { menu, selected, .. } = self.overlay();
-        let has_card = self.has_card(&item.id) && item.click == Some(Action::Select(item.id.clone()));
+        let has_card = self.has_card(&item.id) && item.click == Some(Action::View(ViewChange::Select(item.id.clone())));
         let opens = !has_card && !item.menu.is_empty() && menu.is_none_or(|menu| menu.id != item.id);
         match &item.click {
             // Selecting it again would clear the selection.
-            Some(Action::Select(id)) if opens && selected.as_deref() == Some(id) => self.dismiss(),
+            Some(Action::View(ViewChange::Select(id))) if opens && selected.as_deref() == Some(id) => self.dismiss(),
             Some(Action::SeekAlong(first, last)) => {
                 let axis = item.parts.first().map(picture::Part::bounds).unwrap_or_default();
                 let share = ((at.x - axis.x) / axis.width.max(1.0)).clamp(0.0, 1.0);
@@ -341,9 +343,9 @@ impl OpenMenu {
     fn of(picture: &Picture, id: &str) -> Option<OpenMenu> {
         let (label, anchor, entries) = match picture.controls.iter().find(|control| control.id == id) {
             Some(Control { label, area, kind: ControlKind::Menu(entries, _), .. }) => (label, *area, entries.clone()),
-            Some(Control { label, area, kind: ControlKind::Button(Action::Select(item), _), .. }) => {
-                (label, *area, picture.item(item).filter(|item| !item.menu.is_empty())?.menu.clone())
-            }
+            Some(Control {
+                label, area, kind: ControlKind::Button(Action::View(ViewChange::Select(item)), _), ..
+            }) => (label, *area, picture.item(item).filter(|item| !item.menu.is_empty())?.menu.clone()),
             _ => {
                 let item = picture.item(id).filter(|item| !item.menu.is_empty())?;
                 (item.label.as_ref().unwrap_or(&item.id), item.bounds(), item.menu.clone())

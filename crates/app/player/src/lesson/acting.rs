@@ -5,7 +5,7 @@
 use course::{Move, Settings};
 use engine::InputError;
 use messages::tr;
-use picture::Action;
+use picture::{Action, ViewChange};
 use slices::at_once;
 
 use super::attempt::Turn;
@@ -36,13 +36,13 @@ impl LessonRunner {
         // The branches are boxed, because their futures would otherwise overflow the stack of a development build.
         match action {
             Action::Reset => Box::pin(self.press_reset(player)).await?,
-            Action::Set(name, value) if name != views::QUERY => Box::pin(self.choose(player, name, value)).await?,
+            Action::Set(name, value) => Box::pin(self.choose(player, name, value)).await?,
             Action::Skip(_) if player.is_replaying() => player.skip_replay(),
             _ if !self.has_open_goal() && by_hand::is_next_step(&self.stage, player, action) => {
                 self.take_by_hand(player).await
             }
             _ if self.goal.is_some() => self.take_turn(player, &Turn::Act(action.clone())).await?,
-            Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
+            Action::View(ViewChange::Select(_) | ViewChange::Focus(_) | ViewChange::Query(_)) => {
                 player.perform(action)?;
                 self.bind_text(player, player.view()).await;
             }

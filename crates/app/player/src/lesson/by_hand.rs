@@ -26,7 +26,7 @@ pub(super) fn is_next_step(stage: &ActState, player: &Player, action: &Action) -
 
     // The action counts if it gives the step's commands or leads to the step's settings.
     let is_same = match action {
-        Action::Run(_) | Action::Insert(_) => crate::commands_of(action).is_ok_and(|given| gives(next, player, &given)),
+        Action::Run(_) | Action::Insert(_) => gives(next, player, views::click::commands(action)),
         Action::Set(name, value) if next.settings.is_some() => {
             let effect = |settings: &Settings| (settings.apply(stage.scenario()).ok(), settings.compare.clone());
             let switched = stage.settings.switched(&Settings::default(), stage.scenario(), name, value);

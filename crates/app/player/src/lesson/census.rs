@@ -7,7 +7,7 @@ use std::fmt;
 use course::{Goal, Move, Slider};
 use engine::InputError;
 use moves::variation;
-use picture::{Action, ControlKind};
+use picture::{Action, ControlKind, ViewChange};
 use slices::at_once;
 
 use super::formats::FORMATS;
@@ -206,9 +206,6 @@ impl Trial {
 
 /// If the action only selects or looks up an item, returns the kind of that item, such as `segment`.
 fn clicked_kind(offer: &Offered) -> Option<&str> {
-    let only_looks = match &offer.action {
-        Action::Set(name, _) => name == views::QUERY,
-        other => matches!(other, Action::Select(_)),
-    };
+    let only_looks = matches!(offer.action, Action::View(ViewChange::Select(_) | ViewChange::Query(_)));
     only_looks.then(|| offer.id.target.as_deref().and_then(|id| id.split(':').next()).unwrap_or(offer.id.verb))
 }

@@ -11,7 +11,7 @@ use course::{Control, Move, Slider};
 use engine::InputError;
 use messages::Language;
 use moves::variation;
-use picture::Action;
+use picture::{Action, ViewChange};
 use slices::at_once;
 use views::Baseline;
 
@@ -258,8 +258,8 @@ impl OpenGoal {
         let selects = stage.written_goal().is_some_and(|goal| goal.moves().any(is_click));
         let made = match turn {
             _ if is_from_outside => Some(MadeMove::from_outside()),
-            Turn::Act(Action::Focus(_) | Action::Show(..)) => None,
-            Turn::Act(Action::Select(_)) if !selects => None,
+            Turn::Act(Action::View(ViewChange::Focus(_) | ViewChange::Show(..))) => None,
+            Turn::Act(Action::View(ViewChange::Select(_))) if !selects => None,
             _ => Some(stage.script().name_turn(stage.place.step, player, turn)),
         };
 
@@ -275,7 +275,10 @@ impl OpenGoal {
         }
 
         // Unless the learner is only looking around, the old feedback is out of date and "Show me" ends.
-        let only_looks = matches!(turn, Turn::Act(Action::Select(_) | Action::Focus(_) | Action::Show(..)));
+        let only_looks = matches!(
+            turn,
+            Turn::Act(Action::View(ViewChange::Select(_) | ViewChange::Focus(_) | ViewChange::Show(..)))
+        );
         if !only_looks {
             self.page.note_move();
             self.hinted = None;

@@ -4,7 +4,7 @@ use course::{Lesson, Move, Slider};
 use messages::tr;
 use moves::actions::Verb;
 use moves::variation;
-use picture::Action;
+use picture::{Action, ViewChange};
 use serde::{Deserialize, Serialize};
 use views::{Press, Subject};
 
@@ -70,7 +70,8 @@ impl MadeMove {
     pub fn pressed(offer: &Offered, offers: &[Offered], subject: &Subject) -> MadeMove {
         // A button and a menu entry may have different ids for the same action. The id of a click on a board is not
         // used, because the effect of that click depends on the selected tile.
-        let is_second_tap = |it: &Offered| matches!(it.action, Action::Board(_)) && Press::CLICK.begins(it.id.verb);
+        let is_second_tap =
+            |it: &Offered| matches!(it.action, Action::View(ViewChange::Board(_))) && Press::CLICK.begins(it.id.verb);
         let offer = offers.iter().rfind(|it| it.action == offer.action && !is_second_tap(it)).unwrap_or(offer);
         let id = offer.id.to_string();
         let (words, target) = words_and_target(offer, offers, subject);
@@ -87,7 +88,7 @@ impl MadeMove {
 
     pub fn setting(lesson: &Lesson, slider: Option<&Slider>, name: &str, value: &str) -> MadeMove {
         let written = format!("{name}={value}");
-        if name == views::QUERY {
+        if name == picture::QUERY {
             return MadeMove::quoted(MoveKind::Choice, &written, &query_label(value));
         }
         let amount = with_unit(name, value);
@@ -193,7 +194,8 @@ pub fn words_and_target(offer: &Offered, offers: &[Offered], subject: &Subject) 
     let has_rival = offers.iter().any(|other| other.words == *words && other.action != offer.action);
     let is_on_process = matches!(offer.target(), Some(("consumer" | "producer" | "broker", _)));
     // A countdown needs no target, and the label of a board action already includes its target.
-    let needs_target = (has_rival || is_on_process) && !matches!(offer.action, Action::Skip(_) | Action::Board(_));
+    let needs_target =
+        (has_rival || is_on_process) && !matches!(offer.action, Action::Skip(_) | Action::View(ViewChange::Board(_)));
     let target = if needs_target { target_name(offer, subject) } else { None };
     (words.clone(), target.unwrap_or_default())
 }
@@ -212,7 +214,7 @@ pub fn kind_of(action: &Action) -> MoveKind {
     match action {
         Action::Run(_) | Action::Insert(_) => MoveKind::Command,
         Action::Skip(_) | Action::Seek(..) => MoveKind::Time,
-        Action::Set(name, _) if name != views::QUERY => MoveKind::Setting,
+        Action::Set(..) => MoveKind::Setting,
         _ => MoveKind::Choice,
     }
 }

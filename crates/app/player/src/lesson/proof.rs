@@ -3,7 +3,7 @@
 
 use course::{Goal, Move, Settings, Slider};
 use engine::{Duration, InputError};
-use picture::{Action, ControlKind, Picture};
+use picture::{Action, ControlKind, Picture, ViewChange};
 use slices::at_once;
 
 use super::attempt::Turn;
@@ -186,7 +186,7 @@ fn require_control(runner: &LessonRunner, player: &mut Player, turn: &Turn, writ
 /// Whether a click on an item such as "1 more producer" brings the control into the picture.
 fn has_it_on_next_page(runner: &LessonRunner, player: &Player, picture: &Picture, turn: &Turn) -> bool {
     let clicks = picture.items.iter().filter_map(|item| item.click.as_ref());
-    clicks.filter(|click| matches!(click, Action::Show(..))).any(|click| {
+    clicks.filter(|click| matches!(click, Action::View(ViewChange::Show(..)))).any(|click| {
         let mut copy = player.clone();
         copy.perform(click).is_ok() && has_control(runner, &copy.picture(picture.size).unwrap_or_default(), turn)
     })
@@ -212,6 +212,7 @@ fn has_control(runner: &LessonRunner, picture: &Picture, turn: &Turn) -> bool {
                 })
             }
         },
+        Turn::Act(Action::View(ViewChange::Query(_))) => switch_for(picture, picture::QUERY).is_some(),
         // Seeking is always possible through the time bar.
         Turn::Act(action) => matches!(action, Action::Seek(..)),
     }

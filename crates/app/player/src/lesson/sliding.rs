@@ -27,7 +27,7 @@ impl LessonRunner {
         let written = slider.moves().nth(stop).ok_or_else(missing)?;
         self.finish_try(player).await;
         if let Move::Set(name, value) = Move::read(&written) {
-            let action = Action::Set(name.to_owned(), value.to_owned());
+            let action = Action::assigning(name, value);
             return Box::pin(self.perform_in_slices(player, &action)).await;
         }
         if self.has_open_goal() {

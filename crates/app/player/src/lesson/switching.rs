@@ -86,7 +86,7 @@ impl LessonRunner {
 
         // In a goal, changing a setting is one of the learner's actions.
         if self.goal.is_some() {
-            return self.take_turn(player, &Turn::Act(Action::Set(name.to_owned(), value.to_owned()))).await;
+            return self.take_turn(player, &Turn::Act(Action::assigning(name, value))).await;
         }
 
         let SettingChange { own, carried } = self.plan_setting(player, name, value)?;

@@ -3,7 +3,7 @@
 
 use course::Slider;
 use messages::{Language, Message, msg, tr};
-use picture::{Action, BoardMove};
+use picture::{Action, BoardMove, ViewChange};
 use serde::{Deserialize, Serialize};
 
 use super::attempt::{Attempt, Turn};
@@ -54,7 +54,7 @@ impl Tries {
     /// Records an action. A command or a wait extends the last attempt. Other actions start a new attempt.
     pub fn begin(&mut self, attempt: &Attempt, turn: &Turn) {
         // Placing a tile or the playhead only prepares an attempt.
-        let places_tile = matches!(turn, Turn::Act(Action::Board(made)) if *made != BoardMove::Check);
+        let places_tile = matches!(turn, Turn::Act(Action::View(ViewChange::Board(made))) if *made != BoardMove::Check);
         if places_tile || matches!(turn, Turn::Act(Action::Seek(..))) {
             return;
         }

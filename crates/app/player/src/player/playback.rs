@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use engine::{Event, Time};
-use picture::Action;
+use picture::{Action, ViewChange};
 
 use super::Player;
 use crate::cursor::Cursor;
@@ -87,7 +87,12 @@ impl Player {
 
     /// Lets what is on its way land, if the action is going to start the animation again from the runs' position.
     pub(super) fn land_before(&mut self, action: &Action) {
-        let restarts = matches!(action, Action::Run(_) | Action::Set(..) | Action::Show(..) | Action::Focus(_));
+        let restarts = matches!(
+            action,
+            Action::Run(_)
+                | Action::Set(..)
+                | Action::View(ViewChange::Show(..) | ViewChange::Focus(_) | ViewChange::Query(_))
+        );
         if restarts && self.transport.stop().is_none() && !self.is_replaying() {
             drop(self.viewport());
             self.viewport.get_mut().land_before(&mut self.runs, action);

@@ -6,13 +6,12 @@ use std::rc::Rc;
 use engine::{InputError, Moment, Time};
 use messages::Language;
 use moves::actions::Starts;
-use picture::{Action, ItemId, Picture, Size};
+use picture::{Action, ItemId, Picture, Size, ViewChange};
 use slices::{pause, pause_before_long_piece};
 use views::{Room, Stage, Subject, View, click, libraries, live};
 
 use super::Player;
 use crate::animation::Overlay;
-use crate::click::commands_of;
 use crate::cursor::Cursor;
 use crate::position::Position;
 use crate::viewport::Viewport;
@@ -126,75 +125,69 @@ impl Player {
     /// # Errors
     /// A command's own error. Settings need a [`crate::LessonRunner`].
     pub fn perform(&mut self, action: &Action) -> Result<(), InputError> {
-        if !matches!(action, Action::Run(_)) {
-            self.land_before(action);
-        }
         match action {
-            Action::Select(id) => {
-                let selection = Some(id.clone()).filter(|id| self.subject.selection.as_ref() != Some(id));
-                self.set_subject(Subject { selection, ..self.subject.clone() });
-            }
-            Action::Focus(name) => {
-                let focus = Some(name.clone()).filter(|name| !name.is_empty());
-                self.set_subject(Subject { focus, ..self.subject.clone() });
-            }
-            Action::Run(_) | Action::Insert(_) => {
-                let plays = matches!(action, Action::Run(_));
-                if plays {
-                    self.catch_up_before(action);
-                    self.forget_chosen_explanation();
-                    self.transport.set_playing(true);
-                } else {
-                    self.pause();
-                    self.set_subject(Subject { top: None, ..self.subject.clone() });
-                }
-                let given = commands_of(action)
-                    .and_then(|commands| commands.iter().try_for_each(|command| self.act(None, command).map(drop)));
-                self.transport.set_playing(plays && given.is_ok());
+            Action::Run(_) => {
+                self.catch_up_before(action);
+                self.forget_chosen_explanation();
+                self.transport.set_playing(true);
+                let given = self.give(action);
+                self.transport.set_playing(given.is_ok());
                 given?;
             }
-            Action::SeekAlong(from, _) => self.seek(Time(*from)),
-            Action::Seek(time, sequence) => {
-                self.glide_to(Position::at(Moment { time: Time(*time), sequence: *sequence }))
-            }
-            Action::Follow(place) => self.follow(place),
-            // A click that does not move the handle asks for nothing, and only a page has the search of libraries.
-            Action::Drag(_) | Action::FindLibrary(_) => {}
-            Action::Board(made) => {
-                let mut subject = Subject { selection: None, ..self.subject.clone() };
-                subject.board.iter_mut().for_each(|board| board.make(made));
-                self.set_subject(subject);
-            }
-            Action::Set(name, query) if name == views::QUERY => {
-                self.set_subject(Subject { selection: Some(views::parse_query(query)?), ..self.subject.clone() });
-            }
-            Action::Show(name, value) => {
-                let mut subject = self.subject.clone();
-                subject.options.show(name, value);
-                self.set_subject(subject);
+            Action::Insert(_) => {
+                self.pause();
+                self.set_subject(Subject { top: None, ..self.subject.clone() });
+                let given = self.give(action);
+                self.transport.set_playing(false);
+                given?;
             }
             Action::Skip(_) if self.is_replaying() => self.skip_replay(),
             Action::Skip(time) => self.skip_to(Time(*time)),
+            Action::Seek(time, sequence) => {
+                self.glide_to(Position::at(Moment { time: Time(*time), sequence: *sequence }))
+            }
+            Action::SeekAlong(from, _) => self.seek(Time(*from)),
+            Action::View(change) => {
+                self.land_before(action);
+                self.change_view(change)?;
+                self.viewport().shorten_blend();
+            }
+            // A click that does not move the handle asks for nothing, and only a page has the search of libraries.
+            Action::Drag(_) | Action::FindLibrary(_) => {}
             Action::Refuse(reason) => return Err(InputError::new("player.unavailable", reason.clone())),
             Action::Reset => return Err(InputError::new("player.setting", "This run cannot be reset here.")),
             Action::Set(name, _) => {
                 return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
             }
         }
+        Ok(())
+    }
 
-        // An action that only changes how the run is drawn must show its effect quickly.
-        let only_redraws = matches!(
-            action,
-            Action::Select(_)
-                | Action::Follow(_)
-                | Action::Focus(_)
-                | Action::Set(..)
-                | Action::Show(..)
-                | Action::Board(_)
-        );
-        if only_redraws {
-            self.viewport().shorten_blend();
+    /// Gives an action's commands at the playhead, up to the first one that is refused.
+    pub(crate) fn give(&mut self, action: &Action) -> Result<(), InputError> {
+        click::commands(action).iter().try_for_each(|command| self.act(None, command).map(drop))
+    }
+
+    fn change_view(&mut self, change: &ViewChange) -> Result<(), InputError> {
+        let mut subject = self.subject.clone();
+        match change {
+            ViewChange::Select(id) => {
+                let was_selected = subject.selection.as_ref() == Some(id);
+                subject.selection = if was_selected { None } else { Some(id.clone()) };
+            }
+            ViewChange::Focus(name) => subject.focus = Some(name.clone()).filter(|name| !name.is_empty()),
+            ViewChange::Show(name, value) => subject.options.show(name, value),
+            ViewChange::Query(query) => subject.selection = Some(views::parse_query(query)?),
+            ViewChange::Board(made) => {
+                subject.selection = None;
+                subject.board.iter_mut().for_each(|board| board.make(made));
+            }
+            ViewChange::Follow(place) => {
+                self.follow(place);
+                return Ok(());
+            }
         }
+        self.set_subject(subject);
         Ok(())
     }
 

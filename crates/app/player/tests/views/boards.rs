@@ -2,7 +2,7 @@
 //! results, and its goal is checked by trying every placement.
 
 use boardlab::Puzzle;
-use picture::{Action, Picture, Size, check};
+use picture::{Action, Picture, Size, ViewChange, check};
 use player::{FORMATS, GoalPage, GoalState, LessonRunner, Opening, Player, TileDrag, check_lesson, offered};
 use views::View;
 
@@ -105,11 +105,11 @@ fn a_tile_follows_the_pointer_and_lands_only_where_it_may() {
         assert!(open.1.picture(LAPTOP).unwrap().item(tile).unwrap().position().distance(at(to)) < 2.0);
         drag.release(&mut open.1, is_dropped.then(|| at(to)))
     };
-    assert_eq!(drag(tile, true), Some(Action::Select(tile.to_owned())));
+    assert_eq!(drag(tile, true), Some(Action::View(ViewChange::Select(tile.to_owned()))));
     assert_eq!(drag("consumer:A", false), None);
     assert_eq!(drag("consumer:C", true), Some(Action::Refuse("Consumer C does not subscribe to payments.".into())));
     let dropped = drag("consumer:A", true).unwrap();
-    open.0.perform(&mut open.1, &Action::Select(tile.to_owned())).unwrap();
+    open.0.perform(&mut open.1, &Action::View(ViewChange::Select(tile.to_owned()))).unwrap();
     assert_eq!(look(&mut open, LAPTOP).item("consumer:A").unwrap().click.as_ref(), Some(&dropped));
     open.0.perform(&mut open.1, &dropped).unwrap();
     assert!(frames(&mut open.1, LAPTOP).iter().any(|frame| frame.item(tile).unwrap().shift.x != 0.0));

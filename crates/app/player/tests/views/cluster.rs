@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::{Scenario, Time};
-use picture::{Action, Area, Picture, Shape, Size, check};
+use picture::{Action, Area, Picture, Shape, Size, ViewChange, check};
 use player::{FORMATS, Player};
 use views::{SHOWN_RUN, SIZE_MIN, Subject, View};
 
@@ -209,7 +209,7 @@ fn a_click_selects_what_the_inspector_knows() {
     ] {
         let picture = legible(&mut player, LAPTOP);
         let click = picture.hit(area(&picture, id).at(0.5, 0.1)).and_then(|item| item.click.clone()).unwrap();
-        assert_eq!(click, Action::Select(id.to_owned()));
+        assert_eq!(click, Action::View(ViewChange::Select(id.to_owned())));
         player.perform(&click).unwrap();
         player.tick(2_000_000);
         assert!(area(&legible(&mut player, LAPTOP), &format!("selected:{id}")).holds(area(&picture, id)));

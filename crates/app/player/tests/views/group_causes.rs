@@ -2,10 +2,9 @@
 
 use picture::{Picture, check};
 use player::figures::Still;
-use views::View;
 
 use crate::group::{item, words};
-use crate::support::{LAPTOP, claim, player_at, scenario};
+use crate::support::claim;
 
 const STUCK: &str = "topic orders partitions=2 / group A max.poll.interval.ms=30min / 10s A stop-polling / 15s B join";
 const NEW_TOPIC: &str = "topic orders,refunds partitions=2 / group A,B topics=orders membership=static vs dynamic \

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use picture::{Action, Item, Picture, Shape, Size, check};
+use picture::{Action, Item, Picture, Shape, Size, ViewChange, check};
 use player::Player;
 use player::figures::{FigureRun, Still};
 use slices::at_once;
@@ -134,7 +134,7 @@ fn a_click_on_a_tile_or_an_outline_explains_that_partition() {
     for id in ["partition:payments-1", "was:payments-1"] {
         let mut widget = Switched::new(&format!("{ASSIGNORS} | roundrobin"), 638.0);
         let click = item(&widget.picture(), id).click.clone().expect("it can be clicked");
-        assert_eq!(click, Action::Select(id.to_owned()));
+        assert_eq!(click, Action::View(ViewChange::Select(id.to_owned())));
         widget.run.perform(&mut widget.player, &click).expect("it is accepted");
         let picture = widget.picture();
         assert!(picture.item("arrow:payments-1").is_some() && picture.item("arrow:payments-0").is_none());

@@ -1,6 +1,6 @@
 //! Tests how the `group`, `consumer` and `board` views use a large stage, and what they keep on a small one.
 
-use picture::{Action, Picture, Shape, Size, check};
+use picture::{Action, Picture, Shape, Size, ViewChange, check};
 use player::figures::Still;
 use views::{Stage, View};
 
@@ -27,7 +27,7 @@ fn the_playground_shows_one_group_in_detail_and_leads_to_the_other() {
             assert!(picture.item(id).is_some(), "{id} at {size:?}");
         }
         let mut actions = picture.controls.iter().flat_map(|control| control.actions());
-        assert!(actions.any(|action| *action == Action::Focus("billing".to_owned())));
+        assert!(actions.any(|action| *action == Action::View(ViewChange::Focus("billing".to_owned()))));
     }
 }
 

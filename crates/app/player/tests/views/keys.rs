@@ -1,7 +1,7 @@
 //! The keys view of a simulation: what it compares with, and what moves.
 
 use engine::{Command, Scenario, Time};
-use picture::{Action, ControlKind, Picture};
+use picture::{Action, ControlKind, Picture, ViewChange};
 use player::{FORMATS, LessonRunner, Player};
 use views::View;
 
@@ -96,7 +96,7 @@ fn a_replaced_producer_is_compared_with_itself_and_its_partitioner_config_counts
 fn another_producer_or_another_run_is_compared_side_by_side() {
     let mut player = player_at(&scenario("one-key-two-libraries-both"), View::Keys, 0);
     assert_eq!(facts(&mut player, ["change", "stayed_keys", "at.user-3"]), ["comparison", "user-1", "5"]);
-    player.perform(&Action::Focus("billing-job".to_owned())).expect("a focus is never refused");
+    player.perform(&Action::View(ViewChange::Focus("billing-job".to_owned()))).expect("a focus is never refused");
     assert_eq!(facts(&mut player, ["at.user-3", "was.user-3"]), ["0", "5"]);
     let (mut runner, mut player) = at_step("one-key-two-libraries", "java");
     runner.set(&mut player, "compare", "sarama").expect("a client");

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use engine::Time;
 use messages::Language;
-use picture::{Action, ControlKind, Picture, Segment, Shape, Size, check};
+use picture::{Action, ControlKind, Picture, Segment, Shape, Size, ViewChange, check};
 use player::{LessonRunner, Opening, Player};
 use regex_lite::Regex;
 use views::{Subject, View};
@@ -157,7 +157,7 @@ fn pseudo_faults(source: &Player, view: View, subject: &Subject, turn: usize) ->
     // Each step selects another item, so that all kinds of cards are opened.
     let picture = draw(&mut pseudo, LAPTOP);
     let clicks = picture.items.iter().filter_map(|item| item.click.as_ref());
-    let selections = Vec::from_iter(clicks.filter(|action| matches!(action, Action::Select(_))));
+    let selections = Vec::from_iter(clicks.filter(|action| matches!(action, Action::View(ViewChange::Select(_)))));
     if let Some(action) = selections.get(turn % selections.len().max(1)) {
         pseudo.perform(action).expect("selecting cannot fail");
         english.perform(action).expect("selecting cannot fail");

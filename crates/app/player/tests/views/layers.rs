@@ -1,7 +1,7 @@
 //! The layers and the headline that a lesson file asks for.
 
 use course::{FileError, OwnLesson};
-use picture::Action;
+use picture::{Action, ViewChange};
 use player::{LessonRunner, Opening};
 use views::{DETAILS, Headline};
 
@@ -28,12 +28,12 @@ fn a_step_overrides_its_lesson_and_details_outlasts_it() {
     let (mut runner, mut player) = LessonRunner::open(opening(LESSON).unwrap()).unwrap();
     assert!(!player.subject().shows("history"));
     assert_eq!(player.subject().options.headline, Some(Headline::Stopped));
-    runner.perform(&mut player, &Action::Show(DETAILS.into(), "on".into())).unwrap();
+    runner.perform(&mut player, &Action::View(ViewChange::Show(DETAILS.into(), "on".into()))).unwrap();
     assert_eq!(runner.page(&player).text, "First");
     runner.advance(&mut player);
     assert_eq!((&*runner.page(&player).text, player.subject().options.headline), ("Second", Some(Headline::Moved)));
     assert!(player.subject().shows("heartbeats"));
-    runner.perform(&mut player, &Action::Show(DETAILS.into(), "off".into())).unwrap();
+    runner.perform(&mut player, &Action::View(ViewChange::Show(DETAILS.into(), "off".into()))).unwrap();
     assert!(player.subject().shows("history") && !player.subject().shows("heartbeats"));
 }
 

@@ -46,7 +46,7 @@ impl Learner {
         for written in moves.iter().map(AsRef::as_ref) {
             let Learner { runner, player } = self;
             let made = match Move::read(written) {
-                Move::Set(name, value) => runner.perform(player, &Action::Set(name.into(), value.into())),
+                Move::Set(name, value) => runner.perform(player, &Action::assigning(name, value)),
                 Move::Type(line) => {
                     runner.run_line(player, line);
                     Ok(())

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use engine::{Duration, Scenario, Time};
-use picture::{Action, Area, Item, Picture, Point, Size, check};
+use picture::{Action, Area, Item, Picture, Point, Size, ViewChange, check};
 use player::Player;
 use player::figures::Still;
 use views::{Subject, View};
@@ -71,7 +71,7 @@ fn press(player: &mut Player, id: &str) {
 }
 
 fn run(player: &mut Player, command: &str) {
-    player.perform(&Action::Run(format!("[{command}]"))).expect("the command is valid");
+    player.perform(&crate::support::click_giving(&format!("[{command}]"))).expect("the command is valid");
 }
 
 fn label<'a>(picture: &'a Picture, id: &str) -> &'a str {
@@ -285,7 +285,7 @@ fn a_closed_consumer_stays_with_the_topic_that_it_read() {
     after(&mut player, 5_000, LAPTOP);
     run(&mut player, r#"{ "do": "close_consumer", "consumer": "guest" }"#);
     assert!(after(&mut player, 1_000, LAPTOP).item("consumer:guest").is_some());
-    player.perform(&Action::Focus("topic0".to_owned())).unwrap();
+    player.perform(&Action::View(ViewChange::Focus("topic0".to_owned()))).unwrap();
     assert!(after(&mut player, 0, LAPTOP).item("consumer:guest").is_none());
 }
 

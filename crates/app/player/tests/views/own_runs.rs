@@ -64,7 +64,7 @@ impl Learner {
     fn make(&mut self, written: &str) -> GoalPage {
         let Learner { runner, player, .. } = self;
         match written.split_once('=') {
-            Some((name, value)) => runner.perform(player, &Action::Set(name.into(), value.into())).expect(written),
+            Some((name, value)) => runner.perform(player, &Action::assigning(name, value)).expect(written),
             None if written == "wait" => runner.toggle_play(player),
             None => runner.press(player, written).expect(written),
         }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use course::Settings;
 use engine::{Duration, Scenario, Time};
-use picture::{Action, Picture, Size, check};
+use picture::{Action, Picture, Size, ViewChange, check};
 use player::{LessonRunner, Player, Sandbox};
 use views::{Subject, View};
 
@@ -219,7 +219,9 @@ fn both_views_can_feature_each_measure() {
             ("moved", "Partitions moved: 3"),
             ("unread", "Time unread: 12.4 s in total over 6 partitions"),
         ] {
-            player.perform(&Action::Show("headline".to_owned(), option.to_owned())).expect("it is an option");
+            player
+                .perform(&Action::View(ViewChange::Show("headline".to_owned(), option.to_owned())))
+                .expect("it is an option");
             let picture = look(&mut player, LAPTOP);
             assert_eq!(picture.facts["outcome.headline"], headline);
             assert!(picture.tone_of("records").is_some());

@@ -29,7 +29,7 @@ impl Learner {
     fn start(&mut self, written: &str) {
         let Learner { runner, player } = self;
         match Move::read(written) {
-            Move::Set(name, value) => runner.perform(player, &Action::Set(name.into(), value.into())).expect(written),
+            Move::Set(name, value) => runner.perform(player, &Action::assigning(name, value)).expect(written),
             Move::Type(line) => runner.run_line(player, line),
             Move::Press(_) | Move::Wait => runner.press(player, written).expect(written),
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::Duration;
-use picture::{Action, ControlKind, Picture, Size, check};
+use picture::{Action, ControlKind, Picture, Size, ViewChange, check};
 use player::Player;
 use player::figures::Still;
 use views::{Room, Stage, Subject, View};
@@ -154,9 +154,9 @@ fn on_a_phone_a_rebalance_shows_the_new_member_and_the_one_that_gave_up_a_partit
         Vec::from_iter(consumers.iter().map(|consumer| (consumer.name.to_string(), consumer.positions.len())))
     };
     let before = owned(&player);
-    player.perform(&Action::Focus("shipping".to_owned())).expect("a focus is never refused");
+    player.perform(&Action::View(ViewChange::Focus("shipping".to_owned()))).expect("a focus is never refused");
     press(&mut player, "add-consumer@group:shipping");
-    player.perform(&Action::Focus(String::new())).expect("a focus is never refused");
+    player.perform(&Action::View(ViewChange::Focus(String::new()))).expect("a focus is never refused");
     let mut pictures = std::iter::repeat_with(|| after(&mut player, 500)).take(24);
     let picture = pictures.find(|picture| picture.facts["outcome.kind"] == "rebalanced").expect("the rebalance ends");
     let changed = Vec::from_iter(owned(&player).into_iter().filter(|now| !before.contains(now)));

@@ -7,7 +7,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use engine::rng::Stream;
 use engine::scenario::Scripted;
 use engine::{Command, Duration, Time};
-use picture::{Action, Picture, Size, check};
+use picture::{Action, Picture, Size, ViewChange, check};
 use player::Player;
 use views::{Subject, View};
 
@@ -92,8 +92,8 @@ fn flaws_at(player: &mut Player, view: View, time: Time, size: Size, dice: &mut 
 fn navigation<'a>(picture: &'a Picture, dice: &mut Dice) -> Option<&'a Action> {
     let controls = picture.controls.iter().flat_map(picture::Control::actions);
     let navigates = |action: &&Action| match action {
-        Action::Set(setting, _) => setting == views::QUERY,
-        _ => matches!(action, Action::Select(_) | Action::Focus(_)),
+        Action::View(ViewChange::Query(_)) => true,
+        _ => matches!(action, Action::View(ViewChange::Select(_)) | Action::View(ViewChange::Focus(_))),
     };
     let items = picture.items.iter().filter_map(|item| item.click.as_ref());
     let actions: Vec<&Action> = items.chain(controls).filter(navigates).collect();

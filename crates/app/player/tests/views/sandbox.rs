@@ -2,7 +2,7 @@
 
 use engine::Scenario;
 use moves::variation;
-use picture::{Action, ControlKind, Size};
+use picture::{Action, ControlKind, Size, ViewChange};
 use player::{LessonRunner, Player, Poster, Sandbox};
 use views::DETAILS;
 
@@ -20,7 +20,9 @@ fn play_with(runner: &mut LessonRunner, player: &mut Player) {
     let crash = picture.controls.iter().find(|control| control.label.starts_with("Crash")).map(|it| &it.kind);
     let Some(ControlKind::Button(crash, _)) = crash else { panic!("nothing can be crashed") };
     runner.perform(player, crash).expect("the sandbox offers it");
-    runner.perform(player, &Action::Show(DETAILS.into(), "on".into())).expect("the sandbox offers it");
+    runner
+        .perform(player, &Action::View(ViewChange::Show(DETAILS.into(), "on".into())))
+        .expect("the sandbox offers it");
     (0..20).for_each(|_| _ = player.tick(100_000));
 }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use picture::{Action, ControlKind, Handle, Item, Picture, Size, check};
+use picture::{Action, ControlKind, Handle, Item, Picture, Size, ViewChange, check};
 use player::figures::Still;
 use player::{FORMATS, Player};
 use views::{SIZE_MIN, Subject, View};
@@ -137,7 +137,9 @@ fn every_beat_of_a_commit_is_legible_with_and_without_a_card() {
             let picture = player.picture(size).unwrap();
             flaws.extend(check::flaws(&picture, &["playhead"]));
             let mut actions = picture.items.iter().rev().filter_map(|item| item.click.as_ref());
-            let Some(select) = actions.find(|action| matches!(action, Action::Select(_))) else { continue };
+            let Some(select) = actions.find(|action| matches!(action, Action::View(ViewChange::Select(_)))) else {
+                continue;
+            };
             player.perform(select).unwrap();
             flaws.extend(check::flaws(&player.picture(size).unwrap(), &[]));
             player.perform(select).unwrap();

@@ -114,7 +114,7 @@ fn the_members_of_a_group_are_evenly_spaced() {
 #[test]
 fn a_countdown_that_has_run_out_says_now() {
     let until = Time::from_millis(5_000);
-    let countdown = Countdown { id: "", what: &["Refresh"], alias: "", since: Time::ZERO, until };
+    let countdown = Countdown { id: "", what: &["Refresh"], since: Time::ZERO, until };
     assert_eq!(countdown.wordings(Time::from_millis(4_999)), ["Refresh in 1 s", "1 s"]);
     assert_eq!(countdown.wordings(until), ["Refresh now", "Now"]);
 }

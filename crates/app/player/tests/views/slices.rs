@@ -106,7 +106,7 @@ fn a_view_is_the_same_when_a_copy_looks_ahead_in_slices() {
 fn a_look_ahead_after_a_click_gives_the_same_picture_in_slices() {
     let mut whole = player_at(&scenario("cooperative-rebalance"), View::Group, 3_000);
     whole.picture(LAPTOP);
-    let crash = Action::Run(r#"[{"do": "kill_broker", "broker": 1}]"#.to_owned());
+    let crash = crate::support::click_giving(r#"[{"do": "kill_broker", "broker": 1}]"#);
     whole.perform(&crash).expect("the command is valid");
     let mut sliced = whole.clone();
     let mut slice_count = 1;
@@ -133,7 +133,7 @@ fn a_wrong_setting_or_command_is_refused_before_the_first_pause() {
     let wrong = [
         Action::Set("partitions".to_owned(), "0".to_owned()),
         Action::Set("producer.acks".to_owned(), "7".to_owned()),
-        Action::Run(r#"[{"do": "kill_broker", "broker": 99}]"#.to_owned()),
+        crate::support::click_giving(r#"[{"do": "kill_broker", "broker": 99}]"#),
     ];
     let start = opening("zombie-fencing");
     let steps = start.lesson.main_path().map(|step| Some(step.id.clone()));

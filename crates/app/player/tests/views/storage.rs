@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use picture::{Action, ControlKind, Item, Picture, Point, Shape, Size, check};
+use picture::{Action, ControlKind, Item, Picture, Point, Shape, Size, ViewChange, check};
 use player::figures::Still;
 use player::{FORMATS, Player};
-use views::{QUERY, SIZE_MIN, View};
+use views::{SIZE_MIN, View};
 
 use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
 
@@ -30,7 +30,7 @@ fn named<'a>(picture: &'a Picture, name: &str) -> &'a Item {
 
 fn ask(player: &mut Player, query: &str, size: Size) -> Rc<Picture> {
     player.set_reduced_motion(true);
-    player.perform(&Action::Set(QUERY.to_owned(), query.to_owned())).expect("the query is valid");
+    player.perform(&Action::assigning(picture::QUERY, query)).expect("the query is valid");
     player.picture(size).expect("the view draws")
 }
 
@@ -53,7 +53,7 @@ fn the_field_takes_an_offset_or_a_timestamp_and_explains_anything_else() {
     assert_eq!(ask(&mut player, "1767224601000", LAPTOP).facts["offset"], "50,000");
     let missing = ask(&mut player, "60000", LAPTOP);
     assert_eq!(missing.summary, "Offset 60,000 is not in this log. The disk contains offsets 0 to 59,999.");
-    let refused = player.perform(&Action::Set(QUERY.to_owned(), "-3".to_owned())).expect_err("it is no offset");
+    let refused = player.perform(&Action::assigning(picture::QUERY, "-3")).expect_err("it is no offset");
     assert!(refused.to_string().contains("Enter an offset"), "{refused}");
 }
 
@@ -61,7 +61,7 @@ fn the_field_takes_an_offset_or_a_timestamp_and_explains_anything_else() {
 fn the_focus_can_name_a_follower() {
     let mut player = player_at(&scenario("high-watermark"), View::Storage, 1_000);
     for (focus, broker) in [("payments-0", 1), ("payments-0@3", 3), ("payments-0@9", 1)] {
-        player.perform(&Action::Focus(focus.to_owned())).expect("any focus is taken");
+        player.perform(&Action::View(ViewChange::Focus(focus.to_owned()))).expect("any focus is taken");
         let summary = player.summary().expect("the view draws");
         assert!(summary.contains(&format!("payments-0 on broker {broker}")), "{focus}: {summary}");
     }

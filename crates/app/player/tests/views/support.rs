@@ -98,3 +98,8 @@ pub fn rest(runner: &mut LessonRunner, player: &mut Player) -> player::Page {
     }
     runner.page(player)
 }
+
+/// Returns the click that gives a JSON array of commands.
+pub fn click_giving(json: &str) -> picture::Action {
+    views::click::run(&serde_json::from_str::<Vec<engine::Command>>(json).expect(json))
+}

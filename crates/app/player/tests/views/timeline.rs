@@ -2,7 +2,7 @@
 
 use course::{Recording, Settings};
 use engine::{Duration, Scenario, Time};
-use picture::{Action, Picture, Shape, Size, check};
+use picture::{Action, Picture, Shape, Size, ViewChange, check};
 use player::figures::Still;
 use player::{FORMATS, Player};
 use views::View;
@@ -142,7 +142,9 @@ fn runs_are_titled_by_what_differs() {
 fn red_grows_steadily_and_shows_nothing_in_advance() {
     let (mut runner, mut player) = at_step("protocol-race", "lineup");
     // With all layers, the axis holds still.
-    runner.perform(&mut player, &Action::Show(views::DETAILS.into(), "on".into())).expect("it is offered");
+    runner
+        .perform(&mut player, &Action::View(ViewChange::Show(views::DETAILS.into(), "on".into())))
+        .expect("it is offered");
     let before = player.picture(LAPTOP).expect("the view draws");
     assert_eq!(red_width(&before, "bars2:orders-2"), 0.0);
     assert!(words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"B".to_owned()));

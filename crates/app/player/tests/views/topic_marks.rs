@@ -1,6 +1,6 @@
 //! What the topic view marks: a selected offset, key or partition, and records that were skipped or repeated.
 
-use picture::{Action, Area, Picture, Size, Tone, check};
+use picture::{Action, Area, Picture, Size, Tone, ViewChange, check};
 use player::FORMATS;
 use views::View;
 
@@ -36,7 +36,7 @@ fn a_selected_partition_is_highlighted_with_its_leader() {
 #[test]
 fn a_goal_keeps_following_its_key_when_a_card_is_selected() {
     let (_, mut player) = at_step("split-history", "drain-first");
-    player.perform(&Action::Select("consumer:A".to_owned())).expect("a selection is never refused");
+    player.perform(&Action::View(ViewChange::Select("consumer:A".to_owned()))).expect("a selection is never refused");
     assert_eq!(frames(&mut player, LAPTOP).pop().expect("a picture").facts["order"], "in order");
 }
 
@@ -83,8 +83,9 @@ fn selections_and_whole_logs_fit_every_size() {
     let sizes = FORMATS.map(|format| format.size).into_iter().chain([views::SIZE_MIN, Size::new(900.0, 345.0)]);
     for size in sizes {
         let mut player = player_at(&scenario("partitions-and-offsets-group"), View::Topic, 2_500);
-        let selections = ["key:ada", "keyless", "offset:290", "broker:2"].map(|id| Action::Select(id.to_owned()));
-        for action in selections.into_iter().chain([Action::Focus("orders:whole".to_owned())]) {
+        let selections =
+            ["key:ada", "keyless", "offset:290", "broker:2"].map(|id| Action::View(ViewChange::Select(id.to_owned())));
+        for action in selections.into_iter().chain([Action::View(ViewChange::Focus("orders:whole".to_owned()))]) {
             player.perform(&action).expect("it needs no command");
             frames(&mut player, size);
             let picture = player.picture(size).expect("the view draws");
@@ -101,7 +102,10 @@ fn records_that_expire_before_they_are_read_are_reported() {
 #[test]
 fn a_goal_about_followed_records_survives_another_selection() {
     let (mut runner, mut player) = at_step("partitions-and-offsets", "one-log");
-    for action in [Action::Select("consumer:A".to_owned()), Action::Set("choice.spread".to_owned(), "1".to_owned())] {
+    for action in [
+        Action::View(ViewChange::Select("consumer:A".to_owned())),
+        Action::Set("choice.spread".to_owned(), "1".to_owned()),
+    ] {
         runner.perform(&mut player, &action).expect("it is valid");
         player.skip_replay();
         runner.settle(&mut player);
@@ -213,7 +217,9 @@ fn many_empty_partitions_share_a_row_until_details_are_on() {
     let (_, mut player) = at_step("staged/first-offset", "unnoticed");
     // The step's text names one of the seven empty partitions, so that one keeps its lane.
     assert_eq!(label(&player.picture(LAPTOP).expect("a picture")).as_deref(), Some("6 empty partitions"));
-    player.perform(&Action::Show("details".to_owned(), "on".to_owned())).expect("an option is never refused");
+    player
+        .perform(&Action::View(ViewChange::Show("details".to_owned(), "on".to_owned())))
+        .expect("an option is never refused");
     assert_eq!(label(&frames(&mut player, LAPTOP).pop().expect("a picture")), None);
 }
 

@@ -1,7 +1,7 @@
 //! Tests that every built-in goal can be solved on a phone without opening an item's menu.
 
 use course::Move;
-use picture::{Action, ControlKind};
+use picture::{Action, ControlKind, ViewChange};
 use player::{FORMATS, GoalState, LessonRunner, Player, find_bound_move, find_move, offered};
 
 use crate::support::{LAPTOP, at_step, opening};
@@ -40,7 +40,7 @@ fn make(runner: &mut LessonRunner, player: &mut Player, written: Move<'_>) -> Op
         Move::Type(line) => runner.run_line(player, line),
         Move::Set(name, value) => {
             has_switch(runner, player, name).then_some(())?;
-            runner.perform(player, &Action::Set(name.to_owned(), value.to_owned())).ok()?;
+            runner.perform(player, &Action::assigning(name, value)).ok()?;
         }
         Move::Press(name) => {
             let picture = player.picture(LAPTOP)?;
@@ -51,7 +51,7 @@ fn make(runner: &mut LessonRunner, player: &mut Player, written: Move<'_>) -> Op
                 return runner.perform(player, action).ok();
             }
             // On a board, the learner presses the tiles themselves. `boards.rs` checks their size.
-            if matches!(action, Action::Board(_)) {
+            if matches!(action, Action::View(ViewChange::Board(_))) {
                 find_move(&offered(&*player.picture(FORMATS[2].size)?), name)?;
                 return runner.perform(player, action).ok();
             }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use engine::event::Api;
 use engine::{Scenario, Time};
-use picture::{Action, ControlKind, Item, Picture, Segment, Shape, Size, Theme, check};
+use picture::{ControlKind, Item, Picture, Segment, Shape, Size, Theme, check};
 use player::{FORMATS, Player};
 use views::{SIZE_MIN, Subject, View};
 
@@ -185,7 +185,7 @@ fn offsets_in_a_transaction_get_a_lane_and_a_marker() {
     let mut player = player_at(&scenario("commit-in-two-phases-markers"), View::Transaction, 1_700);
     let send =
         r#"[{"do":"send_offsets_to_transaction","producer":"fare-writer-7","group":"rides","offsets":{"fares-0":7}}]"#;
-    player.perform(&Action::Run(send.to_owned())).expect("the command is valid");
+    player.perform(&crate::support::click_giving(send)).expect("the command is valid");
     player.pause();
     player.seek(Time::from_millis(8_000));
     let picture = picture(&mut player, LAPTOP);
@@ -533,7 +533,7 @@ fn a_second_begin_does_not_deny_the_first() {
         let mut player = player_at(&scenario, View::Transaction, 1_000);
         for call in calls {
             let commands = serde_json::json!([{ "do": call, "producer": "producer" }]);
-            player.perform(&Action::Run(commands.to_string())).expect("Kafka's errors are data");
+            player.perform(&crate::support::click_giving(&commands.to_string())).expect("Kafka's errors are data");
             frames(&mut player, LAPTOP);
         }
         picture(&mut player, LAPTOP)

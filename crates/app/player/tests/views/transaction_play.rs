@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::{Duration, Time};
-use picture::{Action, Picture, Size, check};
+use picture::{Action, Picture, Size, ViewChange, check};
 use player::{FORMATS, LessonRunner, Player, Sandbox};
 use views::{SIZE_MIN, Subject, View};
 
@@ -242,7 +242,9 @@ fn the_widget_shows_whole_values() {
 fn commit_and_abort_stay_while_transactions_are_off_with_any_layers() {
     for shows_details in ["off", "on"] {
         let mut tab = Tab::open();
-        tab.0.perform(&mut tab.1, &Action::Show(views::DETAILS.to_owned(), shows_details.to_owned())).unwrap();
+        tab.0
+            .perform(&mut tab.1, &Action::View(ViewChange::Show(views::DETAILS.to_owned(), shows_details.to_owned())))
+            .unwrap();
         tab.press(&["off"]);
         let picture = picture(&mut tab.1, picture::Size::new(1_000.0, 420.0));
         assert!(picture.controls.iter().any(|control| control.id.ends_with("/commit")), "{shows_details}");

@@ -24,7 +24,7 @@ impl Workbench {
         let action = actions.find(|action| matches!(action, Action::Run(_)))?.clone();
         let (mut player, mut document) = (player.clone(), self.setup.document.clone());
         Some(Slices::new(async move {
-            let given = player::commands_of(&action)?;
+            let given = views::click::commands(&action).to_vec();
             pause_before_long_piece().await;
             drop(deeds::sentence(&player, &given));
             commands::give(&mut player, &mut document, &given, ApplyOptions { wording: None, starts_step: false })?;

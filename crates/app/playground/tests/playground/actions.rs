@@ -4,7 +4,7 @@ use engine::Command;
 use engine::group::{GroupState, GroupType};
 use engine::snapshot::{BrokerState, Fate};
 use moves::actions::Verb;
-use picture::{Action, MoveId};
+use picture::{Action, MoveId, ViewChange};
 use playground::cards::Draft;
 use views::{Press, View};
 
@@ -105,7 +105,9 @@ fn every_available_button_of_every_view_is_accepted() {
     for view in View::ALL {
         page.player.set_view(view);
         let picture = page.picture(SIZES[1]);
-        for item in picture.items.iter().filter(|item| item.click == Some(Action::Select(item.id.clone()))) {
+        for item in
+            picture.items.iter().filter(|item| item.click == Some(Action::View(ViewChange::Select(item.id.clone()))))
+        {
             let card = playground::cards::card(&page.player, &page.state(), &item.id, &item.menu);
             for offer in card.iter().flat_map(|card| &card.rows).flat_map(|row| &row.buttons) {
                 let Some(commands) = &crate::button_commands(offer) else { continue };

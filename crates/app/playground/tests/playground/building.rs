@@ -1,7 +1,7 @@
 //! Tests building and changing a cluster with only the Add menu, the cards and the terminal.
 
 use engine::InputError;
-use picture::Action;
+use picture::{Action, ViewChange};
 use playground::additions::{Form, MENU};
 use playground::configs::{Owner, Sheet, When};
 use playground::fields::Field;
@@ -240,7 +240,10 @@ fn the_coordinators_box_leads_to_its_broker_in_the_middle_of_a_commit() {
     page.player.set_view(View::Transaction);
     page.take("producer web-shop: Commit").unwrap();
     let first = page.state().transactions[0].coordinator;
-    let Some(Action::Select(id)) = page.picture(SIZES[1]).item("coordinator").unwrap().click.clone() else { panic!() };
+    let Some(Action::View(ViewChange::Select(id))) = page.picture(SIZES[1]).item("coordinator").unwrap().click.clone()
+    else {
+        panic!()
+    };
     let card = cards::card(&page.player, &page.state(), &id, &[]).unwrap();
     page.bench.perform(&mut page.player, &card.button(&picture::MoveId::new("kill")).unwrap().action).unwrap();
     page.wait(40);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use course::Lesson;
 use engine::Time;
 use figure::script::Script;
-use picture::Action;
+use picture::{Action, ViewChange};
 use player::{LessonRunner, Opening, Player};
 use playground::embed::switches::{self, Kind, Offer};
 use playground::embed::{Embed, figure_on_screen, scenario_for_file, whole_scenario};
@@ -39,13 +39,13 @@ fn a_lesson_gets_readable_attributes_for_as_long_as_they_show_the_same() {
         "lesson=commit-in-two-phases lesson-act=commit step=epoch-bump"
     );
     runner.set(&mut player, "keys", "ann,bo").expect("it is valid");
-    runner.perform(&mut player, &Action::Focus("orders".to_owned())).expect("it is valid");
+    runner.perform(&mut player, &Action::View(ViewChange::Focus("orders".to_owned()))).expect("it is valid");
     player.set_view(View::Topic);
     player.seek(Time::from_millis(250));
     let expected =
         "lesson=commit-in-two-phases lesson-act=commit step=epoch-bump keys=ann,bo view=topic focus=orders t=0.25";
     assert_eq!(attributes(&runner, &player).expect("it is valid"), expected);
-    runner.perform(&mut player, &Action::Run(r#"[{"do":"kill_broker","broker":1}]"#.to_owned())).expect("it is valid");
+    runner.perform(&mut player, &views::click::run(&[engine::Command::KillBroker { broker: 1 }])).expect("it is valid");
     assert_eq!(attributes(&runner, &player), None, "only a link holds commands");
     let (mut runner, mut player) = open("commit-in-two-phases", "epoch-bump");
     runner.set(&mut player, "linger", "50 ms").expect("it is valid");

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use engine::transaction::ClientState;
-use picture::{Action, ControlKind, Size};
+use picture::{Action, ControlKind, Size, ViewChange};
 use playground::Opening;
 use playground::examples::DEFAULT;
 use playground::hints::{Hint, hint};
@@ -204,8 +204,9 @@ fn an_empty_cluster_keeps_each_placeholder_until_it_is_used() {
             for size in SIZES.into_iter().chain(SCREENS) {
                 let picture = page.picture(size);
                 let clicks = picture.controls.iter().flat_map(|control| control.actions());
-                let added =
-                    clicks.filter_map(|it| if let Action::Select(id) = it { views::click::added(id) } else { None });
+                let added = clicks.filter_map(|it| {
+                    if let Action::View(ViewChange::Select(id)) = it { views::click::added(id) } else { None }
+                });
                 assert_eq!(Vec::from_iter(added), expected, "after {line} in {size:?}");
                 assert!(picture.item("description:orders-0").is_none());
                 assert_eq!(picture::check::flaws(&picture, &[]), [], "after {line} in {size:?}");

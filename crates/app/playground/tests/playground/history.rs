@@ -197,7 +197,9 @@ fn undo_steps_and_long_work_stay_within_the_memory_limit() {
 fn a_variation_of_the_current_setup_reaches_a_client_that_a_command_started() {
     let mut page = Page::open(Opening::empty());
     let commands = r#"[{"do":"producer","name":"p","configs":{"acks":"1"}},{"do":"kill_broker","broker":2}]"#;
-    page.bench.perform(&mut page.player, &picture::Action::Run(commands.to_owned())).expect("they are accepted");
+    page.bench
+        .perform(&mut page.player, &views::click::run(&serde_json::from_str::<Vec<_>>(commands).unwrap()))
+        .expect("they are accepted");
     let setup = |page: &Page| playground::current_setup(page.player.timeline(0));
     let safer = |setup: &engine::Scenario| {
         let mut varied = setup.clone();

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use engine::Time;
 use figure::script::Script;
-use picture::{Action, Color, Dash, Item, Picture, RecordPlace, Shade, Shape, Size};
+use picture::{Action, Color, Dash, Item, Picture, RecordPlace, Shade, Shape, Size, ViewChange};
 use playground::Opening;
 use presentation::journey::{Badge, Card, Direction, Kind, Standing, neighbor};
 use views::View;
@@ -50,7 +50,7 @@ fn open(script: &str, millis: u64) -> Page {
 /// Opens a card as the page does.
 fn follow(page: &mut Page, place: RecordPlace) -> Card {
     let missing = format!("{:?} has a record at {place:?}", page.player.view());
-    page.player.perform(&Action::Follow(Rc::new(place))).expect("following is never refused");
+    page.player.perform(&Action::View(ViewChange::Follow(Rc::new(place)))).expect("following is never refused");
     let work = Card::compute(&page.player).expect("a record is followed");
     let card = slices::at_once(work).expect(&missing);
     page.player.set_path(Some(card.path(&page.player)));
@@ -80,7 +80,9 @@ fn outline(page: &mut Page, id: &str) -> Option<Dash> {
 fn a_click_follows_one_record_and_not_its_key() {
     let mut page = open(SHOP, 13_200);
     let picture = page.picture(BESIDE);
-    let [Action::Follow(place)] = &clicks(drawn(&picture, "orders-1", 2).unwrap())[..] else { panic!() };
+    let [Action::View(ViewChange::Follow(place))] = &clicks(drawn(&picture, "orders-1", 2).unwrap())[..] else {
+        panic!()
+    };
     let card = follow(&mut page, RecordPlace::clone(place));
 
     let content = card.content(&page.player);

@@ -98,6 +98,6 @@ impl Page {
 
 /// The commands of a card's button, if pressing it gives any.
 fn button_commands(button: &Segment) -> Option<Vec<engine::Command>> {
-    let commands = player::commands_of(&button.action).expect("the commands can be read");
+    let commands = views::click::commands(&button.action).to_vec();
     (!button.is_on && !commands.is_empty()).then_some(commands)
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use picture::Action;
+use picture::{Action, ViewChange};
 use player::{LessonRunner, Player, Sandbox};
 use playground::examples::Example;
 use playground::{Opening, cards};
@@ -100,7 +100,7 @@ fn a_card_links_to_views_that_show_its_thing() {
         let links = cards::card(&page.player, &page.state(), id, &[]).unwrap().links;
         assert_eq!(Vec::from_iter(links.iter().map(|link| link.label)).join(", "), labels);
         for link in links {
-            page.player.perform(&Action::Focus(link.focus.unwrap_or_default())).unwrap();
+            page.player.perform(&Action::View(ViewChange::Focus(link.focus.unwrap_or_default()))).unwrap();
             page.player.set_view(link.view);
             let picture = page.picture(SIZES[1]);
             let shown = if link.label == "Coordinator" { "billing" } else { shown };

@@ -292,7 +292,9 @@ fn a_crash_in_the_middle_of_an_instant_gets_a_warning() {
         page.player.step_event(true);
     }
     let kills = r#"[{"do":"kill_broker","broker":1},{"do":"kill_broker","broker":2},{"do":"kill_broker","broker":3}]"#;
-    page.bench.perform(&mut page.player, &picture::Action::Insert(kills.to_owned())).expect("the brokers exist");
+    page.bench
+        .perform(&mut page.player, &views::click::insert(&serde_json::from_str::<Vec<_>>(kills).unwrap()))
+        .expect("the brokers exist");
     page.wait(1);
     page.caption("The request is lost", "");
     let warnings = page.bench.recording.export(&page.player, None).expect("it has steps").warnings;

@@ -25,7 +25,7 @@ impl Tab {
         for step in steps.split("; ") {
             let action = match step.split_once('=') {
                 Some((name, value)) => Action::Set(name.to_owned(), value.to_owned()),
-                None => Action::Run(serde_json::to_string(&commands(&self.1, step).expect(step)).expect(step)),
+                None => views::click::run(&commands(&self.1, step).expect(step)),
             };
             self.0.perform(&mut self.1, &action).expect(step);
             self.1.skip_replay();

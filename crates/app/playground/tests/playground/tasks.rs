@@ -4,7 +4,7 @@ use engine::group::GroupState;
 use engine::snapshot::Fate;
 use engine::{Command, Duration};
 use explain::Find;
-use picture::{Action, ControlKind, Shape};
+use picture::{Action, ControlKind, Shape, ViewChange};
 use playground::cards::{self, Draft, Place};
 use playground::examples::DEFAULT;
 use playground::fields::Property;
@@ -31,7 +31,7 @@ impl Page {
         let picture = self.picture(SIZES[1]);
         let control = picture.controls.iter().find(|control| control.id == id).expect(id);
         let ControlKind::Button(action @ Action::Run(_), _) = &control.kind else { panic!("{id} cannot be pressed") };
-        self.act(player::commands_of(action).expect("the action has commands"));
+        self.act(views::click::commands(action).to_vec());
     }
 
     fn text_of(&mut self, id: &str) -> String {
@@ -204,7 +204,7 @@ fn lost_records_leave_a_mark_that_opens_each_of_them() {
     for offset in [1, 2, 1] {
         let place = page.picture(SIZES[1]).item("lost:orders-0").unwrap().record.clone().unwrap();
         assert_eq!(place.offset, offset);
-        page.player.perform(&Action::Follow(place)).unwrap();
+        page.player.perform(&Action::View(ViewChange::Follow(place))).unwrap();
         let card = slices::at_once(presentation::journey::Card::compute(&page.player).unwrap()).unwrap();
         assert!(card.content(&page.player).rows.iter().any(|row| row.kind == presentation::journey::Kind::Lost));
     }

@@ -148,7 +148,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: u
     let id = ItemId::Broker(number).to_string();
     let has_offers = model.brokers.len() <= MENUS_MAX || model.attention.rank(&ItemId::Broker(number)).is_some();
     let offers = Offers::of(model.input, |state| if has_offers { actions::broker(state, number) } else { Vec::new() });
-    let top = place_button(picture, &offers, (&id, &|| tr!("Broker {broker}", broker = number)), (&KILL, 52.0), row);
+    let top = place_button(picture, &offers, (&id, &tr!("Broker {broker}", broker = number)), (&KILL, 52.0), row);
     let has_room_for_tag = top == row && row.height > 35.0;
     let tag = if has_room_for_tag { fault.and_then(|fault| fault_tag(row, fault)) } else { None };
     let heading_fault = fault.map(|it| if tag.is_some() { Fault { word: "", ..it } } else { it });

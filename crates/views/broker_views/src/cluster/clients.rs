@@ -231,7 +231,7 @@ fn several(model: &Model<'_>, indexes: &[usize], rack: &str, area: Area) -> Item
         Item::new(format!("clients:{rack}")).with_all(pill(area, &title, &[noun.to_owned()], Tone::Dim, false));
     item.names = clients().map(|client| (client.id.clone(), Tone::Ink)).collect();
     let item = item.omitting(indexes.len() as u64, "client");
-    item.on_click(picture::Action::Select(model.clients[*next].id.clone())).label(label)
+    item.on_click(picture::Action::View(picture::ViewChange::Select(model.clients[*next].id.clone()))).label(label)
 }
 
 fn pill(area: Area, name: &str, wordings: &[String], tone: Tone, has_ended: bool) -> Vec<Part> {

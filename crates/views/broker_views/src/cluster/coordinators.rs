@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use messages::tr;
-use picture::{Action, Area, Item, ItemId, Part, Picture, Tone};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Tone, ViewChange};
 use viewkit::labels::Space;
 use viewkit::{Font, gap};
 
@@ -134,5 +134,5 @@ fn item(model: &Model<'_>, (kind, names): Tab<'_>, broker: u32) -> Item {
         Kind::Transaction => tr!("Transaction coordinator of {names}"),
         Kind::Share => tr!("Share coordinator of {names}"),
     };
-    item.on_click(Action::Select(target(next))).label(label)
+    item.on_click(Action::View(ViewChange::Select(target(next)))).label(label)
 }

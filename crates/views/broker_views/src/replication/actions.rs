@@ -9,7 +9,7 @@ use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
 use moves::variation::acks_of;
-use picture::{Action, Control, ControlKind, Icon, ItemId, Segment};
+use picture::{Action, Control, ControlKind, Icon, ItemId, Segment, ViewChange};
 use viewkit::{Find, Menu, Offers, Press, click, events, live, switches};
 
 use super::clients::producer_names;
@@ -167,6 +167,6 @@ pub fn neighbors(model: &Model<'_>) -> [Option<Action>; 2] {
     let place = all.iter().position(|other| *other == (&shown.topic, shown.partition));
     [-1, 1].map(|step| {
         let (topic, number) = all.get(place?.checked_add_signed(step)?)?;
-        Some(Action::Focus(format!("{topic}-{number}")))
+        Some(Action::View(ViewChange::Focus(format!("{topic}-{number}"))))
     })
 }

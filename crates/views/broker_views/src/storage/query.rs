@@ -4,10 +4,8 @@ use std::fmt;
 
 use engine::InputError;
 use engine::time::RUN_START_MS;
-use picture::Action;
+use picture::{Action, ViewChange};
 
-/// The setting that the storage view's controls change. A player stores its value as the selection.
-pub const QUERY: &str = "storage.query";
 /// The steps of a lookup: segment, index, scan.
 pub const STEPS: u8 = 3;
 /// A typed number from here on (September 2001 in milliseconds) is taken for a timestamp.
@@ -31,7 +29,7 @@ pub enum Query {
     Compaction,
 }
 
-/// The selection for a value of [`QUERY`], which is a selection already or a number that a user typed.
+/// The selection for a value of [`picture::QUERY`], which is a selection already or a number that a user typed.
 ///
 /// # Errors
 /// If it is neither.
@@ -87,7 +85,7 @@ impl Query {
 
     /// The action that shows it.
     pub fn action(self) -> Action {
-        Action::Set(QUERY.to_owned(), self.to_string())
+        Action::View(ViewChange::Query(self.to_string()))
     }
 }
 

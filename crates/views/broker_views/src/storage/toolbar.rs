@@ -1,12 +1,12 @@
 //! The row above each picture of the storage view: the replica's name and the controls.
 
-use picture::{Action, Area, Control, ControlKind, Item, Picture, Size, Tone};
+use picture::{Action, Area, Control, ControlKind, Item, Picture, Size, Tone, ViewChange};
 use units::count;
 use viewkit::{Find, Font, Press, font_size, gap, logs};
 
 use super::commands;
 use super::model::Model;
-use super::query::{QUERY, Query};
+use super::query::Query;
 use super::widgets::{line, note};
 
 /// The height of a row of controls, and of a partition's title.
@@ -103,7 +103,7 @@ fn pictures(model: &Model<'_>) -> Control {
 fn tools(model: &Model<'_>) -> Vec<Control> {
     let mut tools = Vec::new();
     if matches!(model.query, Query::Files | Query::Lookup(..)) {
-        let field = ControlKind::Field { setting: QUERY.to_owned(), prefix: String::new() };
+        let field = ControlKind::Field { setting: picture::QUERY.to_owned(), prefix: String::new() };
         tools.push(Control::new("find", "Find offset or timestamp", field));
     }
     tools.extend(commands::buttons(model));
@@ -125,5 +125,5 @@ fn tools(model: &Model<'_>) -> Vec<Control> {
 fn neighbor(model: &Model<'_>, step: i32) -> Option<Action> {
     let number = model.log.partition.checked_add_signed(step)?;
     let exists = (number as usize) < model.replica.topic.partitions.len();
-    exists.then(|| Action::Focus(format!("{}-{number}", model.log.topic)))
+    exists.then(|| Action::View(ViewChange::Focus(format!("{}-{number}", model.log.topic))))
 }

@@ -7,7 +7,7 @@ use engine::snapshot::{CallSnapshot, ClientProcess, ProducerSnapshot, ProducerSt
 use engine::transaction::{Call, WaitReason};
 use engine::{Command, KafkaError, Time};
 use moves::variation;
-use picture::{Action, ItemId, Tone};
+use picture::{Action, ItemId, Tone, ViewChange};
 use viewkit::sample::partitions::{self, Partition};
 use viewkit::sample::{Level, is_refusal};
 use viewkit::{Find, Input, Run, live};
@@ -205,7 +205,11 @@ impl<'a> Model<'a> {
 
     /// The action that opens the producer's card, on a page that has cards.
     pub fn open_card(&self) -> Option<Action> {
-        self.input.subject.options.opens_cards.then(|| Action::Select(ItemId::producer(self.name).to_string()))
+        self.input
+            .subject
+            .options
+            .opens_cards
+            .then(|| Action::View(ViewChange::Select(ItemId::producer(self.name).to_string())))
     }
 
     /// Whether its memory is librdkafka's queue, which counts messages.

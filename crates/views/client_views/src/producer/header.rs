@@ -2,7 +2,7 @@
 
 use engine::limits::PARTITIONS_MAX;
 use keymap::descriptions;
-use messages::{msg, tr, trn};
+use messages::{tr, trn};
 use moves::actions;
 use moves::actions::Verb;
 use partitioner::encoding::Encoding;

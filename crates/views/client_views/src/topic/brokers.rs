@@ -3,7 +3,7 @@
 use engine::Command;
 use engine::scenario::Brokers;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
-use messages::{Language, list, tr, trn};
+use messages::{list, tr, trn};
 use moves::actions;
 use moves::actions::{Verb, removal};
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone, marks};

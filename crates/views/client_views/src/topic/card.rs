@@ -2,7 +2,7 @@
 
 use messages::{tr, trn};
 use moves::actions::Verb;
-use picture::{Action, Area, Dash, Icon, Item, Part, Picture, Segment, Tone, marks, point};
+use picture::{Action, Area, Dash, Icon, Item, Part, Picture, Segment, Tone, ViewChange, marks, point};
 use viewkit::buttons::is_listed;
 use viewkit::labels::Space;
 use viewkit::status::{self, Status};
@@ -323,7 +323,7 @@ fn unfolding(mut item: Item, note: &Folded, client: &str, states: &[String]) -> 
     {
         *caption = words.middle().tone(Tone::Accent).into();
     }
-    item.on_click(Action::Focus(client.to_owned()))
+    item.on_click(Action::View(ViewChange::Focus(client.to_owned())))
 }
 
 /// The card for the clients without one: each has a name, a tone and whether it has started.

@@ -6,6 +6,7 @@ use moves::actions;
 use moves::actions::Verb;
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Segment, Text, Tone,
+    ViewChange,
 };
 use viewkit::buttons::is_listed;
 use viewkit::logs::{self, Topic};
@@ -72,9 +73,10 @@ fn stepper(model: &Model<'_>, more: Option<Action>, room: f32) -> Control {
 fn scale_entry(model: &Model<'_>) -> Segment {
     let topic = model.topic().name;
     if model.is_scaled {
-        Press::SHOW_NEWEST.entry(tr!("Show the newest records"), Action::Focus(topic.to_owned()))
+        Press::SHOW_NEWEST.entry(tr!("Show the newest records"), Action::View(ViewChange::Focus(topic.to_owned())))
     } else {
-        Press::SHOW_WHOLE_LOGS.entry(tr!("Show the whole logs"), Action::Focus(format!("{topic}{}", scale::SUFFIX)))
+        Press::SHOW_WHOLE_LOGS
+            .entry(tr!("Show the whole logs"), Action::View(ViewChange::Focus(format!("{topic}{}", scale::SUFFIX))))
     }
 }
 
@@ -123,7 +125,10 @@ fn folded_topics(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
     let is_hidden = |topic: &&Topic<'_>| layout.topic(model, topic.name).is_none();
     let hidden = model.topics.iter().filter(is_hidden).map(|topic| (topic.name, Tone::Ink, topic.now.is_some()));
     let after_focus = model.topics.iter().skip_while(|topic| !model.is_focused(topic.name));
-    let click = after_focus.chain(&model.topics).find(is_hidden).map(|next| Action::Focus(next.name.to_owned()));
+    let click = after_focus
+        .chain(&model.topics)
+        .find(is_hidden)
+        .map(|next| Action::View(ViewChange::Focus(next.name.to_owned())));
     Item { id: "folded-topics".to_owned(), click, ..card::rest(Noun::Topic, area, hidden.collect(), 0) }
 }
 
@@ -148,7 +153,7 @@ fn draw_topic(picture: &mut Picture, model: &Model<'_>, placed: &TopicBox) {
     let item = title(model, topic, room, if model.has_small_cards() { font_size::HEADING } else { font_size::LARGE });
     picture.add(match offers {
         Some(offers) => offers.attach(item).selectable(),
-        None => item.on_click(Action::Focus(topic.name.to_owned())),
+        None => item.on_click(Action::View(ViewChange::Focus(topic.name.to_owned()))),
     });
 }
 

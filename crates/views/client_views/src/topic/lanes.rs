@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use engine::snapshot::LogRecord;
-use messages::{msg, tr};
+use messages::tr;
 use picture::marks::Emphasis;
-use picture::{Action, Area, Item, ItemId, Part, Picture, Point, Shade, Shape, Tone, marks, point, text};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Point, Shade, Shape, Tone, ViewChange, marks, point, text};
 use viewkit::logs::{self, Lane, RecordIds, Topic};
 use viewkit::{Countdown, Font, font_size, gap};
 
@@ -52,7 +52,7 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
         let (topic, Some(overflow)) = (&model.topics[placed.place], &placed.overflow) else { continue };
         let shown = layout.lanes.iter().rfind(|lane| lane.log.topic == topic.name).map(|lane| lane.log.number);
         let next = overflow.hidden.iter().find(|number| Some(**number) > shown).or(overflow.hidden.first());
-        let page = Action::Focus(format!("{}-{}", topic.name, next.copied().unwrap_or(0)));
+        let page = Action::View(ViewChange::Focus(format!("{}-{}", topic.name, next.copied().unwrap_or(0))));
         let mut item = if placed.hides_only_empty {
             idle::row(model.run, overflow, topic)
         } else {
@@ -249,7 +249,7 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
     }
 
     // Other layers add their marks on top. A click on a moved record selects its key for the comparison.
-    item = item.on_click(Action::Select(follow::name(key)));
+    item = item.on_click(Action::View(ViewChange::Select(follow::name(key))));
     if model.followed.is_none() {
         item = model.moved.restyle(&model.input, lane, entry, item);
     } else if let Some(moved) = model.moved.of(lane.log.topic, lane.log.number, entry) {

@@ -5,6 +5,7 @@ use messages::tr;
 use moves::actions::Verb;
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, ItemId, Part, Picture, Segment, Tone,
+    ViewChange,
 };
 use viewkit::{Input, Offers, Press, gap};
 
@@ -19,7 +20,7 @@ pub fn place_more(picture: &mut Picture, input: &Input<'_>, (item, title): (&str
         return;
     }
     let style = ButtonStyle { variant: ButtonVariant::Link, ..ButtonStyle::icon(Icon::More) };
-    let kind = ControlKind::Button(Action::Select(item.to_owned()), style);
+    let kind = ControlKind::Button(Action::View(ViewChange::Select(item.to_owned())), style);
     let button = Control::new(format!("{item}/more"), tr!("More: {title}"), kind).named(Press::CLICK.on(item));
     let area;
     (area, *line) = line.split_right(button.natural_width(), 0.0);

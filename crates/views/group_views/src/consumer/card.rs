@@ -2,7 +2,7 @@
 
 use config_keys::{Configured, Key};
 use engine::snapshot::{ClientProcess, ConsumerState};
-use messages::{Language, tr};
+use messages::tr;
 use moves::actions;
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks};
 use viewkit::{Font, Offers, font_size, gap};

@@ -1,10 +1,10 @@
 //! The controls (switches) in the consumer view's header, and the buttons in a consumer's box (card).
 
 use config_keys::names::POLL_RECORDS;
-use messages::{Language, tr};
+use messages::tr;
 use moves::actions::{self, Verb};
 use moves::variation;
-use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Segment};
+use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Segment, ViewChange};
 use viewkit::buttons::{are_limited, is_listed};
 use viewkit::{Offers, Press, Subject, live, switches};
 
@@ -92,8 +92,9 @@ fn add_consumer(model: &Model<'_>) -> Option<Control> {
 
 /// Returns a menu that moves the focus to another group, or to a consumer that may be hidden.
 fn chooser(model: &Model<'_>) -> Option<Control> {
-    let entry =
-        |name: &str, label: String| Segment::new(label, Action::Focus(name.to_owned())).named(Press::FOCUS.with(name));
+    let entry = |name: &str, label: String| {
+        Segment::new(label, Action::View(ViewChange::Focus(name.to_owned()))).named(Press::FOCUS.with(name))
+    };
     let groups = model.groups.iter().filter(|group| **group != model.group).take(CHOICES_MAX);
     let mut entries: Vec<_> = groups.map(|group| entry(group, tr!("Group {group}"))).collect();
     if model.members.len() > 2 {

@@ -3,7 +3,7 @@
 
 use engine::snapshot::{ConsumerState, Owner, Timer, TimerKind};
 use engine::{Duration, Time};
-use messages::{Language, tr};
+use messages::tr;
 use picture::{Area, Item, ItemId, Picture, Shade, Tone};
 use viewkit::explain::RunEntity;
 use viewkit::status::{self, Part};

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use messages::{Language, tr};
-use picture::{Action, Area, Control, Item, ItemId, Picture, Swatch, Tone};
+use picture::{Action, Area, Control, Item, ItemId, Picture, Swatch, Tone, ViewChange};
 use viewkit::layout::{Attention, Extent, Priority, Row, Section, Stack};
 use viewkit::moved::{self, STRIP_HEIGHT};
 use viewkit::titles::Title;
@@ -330,7 +330,7 @@ pub fn merge(picture: &mut Picture, lane: Picture, number: usize) {
             entry.name = entry.name.take().map(|name| name.on(&item.id));
         }
         let id = own(item.id);
-        let click = item.click.map(|_| Action::Select(id.clone()));
+        let click = item.click.map(|_| Action::View(ViewChange::Select(id.clone())));
         picture.add(Item { id, click, parent: item.parent.map(own), ..item });
     }
     picture.controls.extend(lane.controls.into_iter().map(|control| Control { id: own(control.id), ..control }));

@@ -1,6 +1,6 @@
 //! What a user can do to the group and to each of its members.
 
-use messages::{Language, tr};
+use messages::tr;
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture};

@@ -3,7 +3,7 @@
 use engine::group::{ClientMemberState, GroupState, GroupType};
 use engine::snapshot::{Owner, Timer, TimerKind};
 use engine::{Duration, Time};
-use messages::{Language, tr};
+use messages::tr;
 use picture::{Area, Item, Part, Picture, Tone};
 use viewkit::explain::{RunEntity, countdown};
 use viewkit::labels::Space;

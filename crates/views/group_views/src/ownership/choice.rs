@@ -6,7 +6,7 @@ use engine::group::ClientMemberState;
 use engine::scenario::ConsumerSpec;
 use engine::{Command, Scenario, Snapshot};
 use messages::tr;
-use picture::{Action, Control, ControlKind, Picture, Segment, marks};
+use picture::{Action, Control, ControlKind, Picture, Segment, ViewChange, marks};
 use viewkit::{Find, Input, Press, Subject, click, names};
 
 pub const OFFSETS: &str = "__consumer_offsets";
@@ -42,7 +42,7 @@ impl Aspect {
 
     /// The action that shows it for a group.
     pub fn show(self, group: &str) -> Action {
-        Action::Focus(format!("{}{group}", self.prefix()))
+        Action::View(ViewChange::Focus(format!("{}{group}", self.prefix())))
     }
 }
 

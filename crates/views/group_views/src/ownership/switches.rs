@@ -5,7 +5,9 @@ use engine::scenario::ConsumerSpec;
 use engine::snapshot::{ClientProcess, GroupSnapshot};
 use messages::tr;
 use moves::variation::Protocol;
-use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Size, point};
+use picture::{
+    Action, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Size, ViewChange, point,
+};
 use viewkit::options::HEADLINE;
 use viewkit::{Find, Font, Input, Outcome, Press, live, switches};
 
@@ -110,7 +112,9 @@ pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&st
     ];
     let choices = default.map(|label| (None, Press::HEADLINE_DEFAULT, "", label)).into_iter().chain(measures);
     let segments = choices.map(|(measure, press, value, label)| {
-        press.entry(label, Action::Show(HEADLINE.to_owned(), value.to_owned())).chosen(measure == current)
+        press
+            .entry(label, Action::View(ViewChange::Show(HEADLINE.to_owned(), value.to_owned())))
+            .chosen(measure == current)
     });
     let control = Control::new(HEADLINE, tr!("Show" as "setting"), ControlKind::Segments(segments.collect()));
     input.subject.may_adjust(HEADLINE).then(|| if default.is_some() { folded(control) } else { control })

@@ -6,7 +6,9 @@ use engine::transaction::{ClientState, TransactionEvent};
 use engine::{EventKind, NodeId, Time};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Icon, Item, ItemId, Part};
+use picture::{
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Icon, Item, ItemId, Part, ViewChange,
+};
 use picture::{Picture, Point, Tone, marks};
 use viewkit::Find;
 use viewkit::layout::Attention;
@@ -51,7 +53,10 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, stage: &ApplicationLay
 
         // The button advances to the next page, and from the last page to the first.
         let style = ButtonStyle::text(format!("{} more", all.len() - shown.len()), ButtonVariant::Link);
-        let kind = ControlKind::Button(Action::Show(INSTANCE_PAGE.to_owned(), (page + 1).to_string()), style);
+        let kind = ControlKind::Button(
+            Action::View(ViewChange::Show(INSTANCE_PAGE.to_owned(), (page + 1).to_string())),
+            style,
+        );
         let id = if stage.is_chained { format!("{INSTANCE_PAGE}:{}", all[0].name) } else { INSTANCE_PAGE.to_owned() };
         let control = Control::new(id, "Show the next instances", kind).named(Press::NEXT_INSTANCES);
         picture.controls.push(control.at(button));

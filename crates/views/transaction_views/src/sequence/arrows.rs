@@ -2,7 +2,7 @@
 
 use engine::NodeId;
 use engine::transaction::MarkerKind;
-use picture::{Action, Area, Color, Dash, Icon, Item, Part, Picture, Shade, Tone, marks, point};
+use picture::{Action, Area, Color, Dash, Icon, Item, Part, Picture, Shade, Tone, ViewChange, marks, point};
 use viewkit::Font;
 
 use super::Diagram;
@@ -117,7 +117,7 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
         .with(line(&travelled, own, is_sent))
         .with_all(tip)
         .with(Part::circle(start, 2.5).fill(if is_sent { own } else { faint }))
-        .on_click(Action::Select(id.clone()));
+        .on_click(Action::View(ViewChange::Select(id.clone())));
 
     // Name the arrow for lessons, and mark a loss. Without a caption, the arrow itself needs the accessible label.
     let kind = if message.is_response() { "response" } else { "request" };
@@ -140,7 +140,7 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
         } else {
             vec![Part::circle(head, 5.5).fill(message.tone).stroke(Tone::Panel, 1.5)]
         };
-        let dot = Item::new(format!("dot:{id}")).with_all(parts).on_click(Action::Select(id));
+        let dot = Item::new(format!("dot:{id}")).with_all(parts).on_click(Action::View(ViewChange::Select(id)));
         picture.add(dot.enters_from(start).exits_along(&course[1..]));
     }
 }

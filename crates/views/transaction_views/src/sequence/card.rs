@@ -2,7 +2,7 @@
 
 use engine::Event;
 use engine::event::MessageView;
-use picture::{Action, Area, Control, Face, Item, Part, Picture, Segment, Tone, font, marks, point};
+use picture::{Action, Area, Control, Face, Item, Part, Picture, Segment, Tone, ViewChange, font, marks, point};
 use units::count;
 use viewkit::{Font, Input, Press, font_size, gap};
 
@@ -53,7 +53,7 @@ impl<'a> Card<'a> {
     pub fn draw(&self, picture: &mut Picture, input: &Input<'_>, area: Area) {
         let (head, body) = area.inset(12.0, 8.0).split_top(BUTTON_HEIGHT, gap::SMALL);
         let selection = input.subject.selection.clone().unwrap_or_default();
-        let close = Press::CLOSE_CARD.entry("Close", Action::Select(selection));
+        let close = Press::CLOSE_CARD.entry("Close", Action::View(ViewChange::Select(selection)));
         let close = button("close", close, |width| head.split_right(width, 0.0).0);
         let message = if self.causes.is_none() { sent(self.event) } else { None };
         let kind = |message: &MessageView| if message.is_response { "response" } else { "request" };
@@ -67,7 +67,8 @@ impl<'a> Card<'a> {
         picture.controls.push(close);
         let Some(message) = message else { return self.draw_causes(picture, body) };
         let (foot, body) = body.split_bottom(BUTTON_HEIGHT + 2.0, gap::SMALL);
-        let why = Press::SHOW_CAUSES.entry(WHY, Action::Select(format!("event:{}", self.event.index)));
+        let why =
+            Press::SHOW_CAUSES.entry(WHY, Action::View(ViewChange::Select(format!("event:{}", self.event.index))));
         picture.controls.push(button("why", why, |width| Area { width, height: BUTTON_HEIGHT, ..foot }));
         draw_fields(picture, input, message, body);
     }

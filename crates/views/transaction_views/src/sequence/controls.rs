@@ -5,7 +5,7 @@ use engine::snapshot::{BrokerState, ClientProcess};
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
-use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, MoveId, Segment};
+use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, MoveId, Segment, ViewChange};
 use viewkit::{Input, Press, click, live, switches, verb_entry};
 
 use super::scope::{Scope, memberships};
@@ -124,7 +124,7 @@ fn scope_switch(input: &Input<'_>, scope: &Scope) -> Option<Control> {
     let (_, group) = memberships(last).next()?;
     let topic = last.topics.iter().find(|topic| !topic.is_internal && !last.producers.is_empty())?;
     let is_group = matches!(scope, Scope::Group(..));
-    let focus = |name: &str| Action::Focus(name.to_owned());
+    let focus = |name: &str| Action::View(ViewChange::Focus(name.to_owned()));
     let segments = vec![
         Press::SHOW_GROUP_REQUESTS.entry("Group", focus(group)).chosen(is_group),
         Press::SHOW_RECORD_REQUESTS.entry("Records", focus(&topic.name)).chosen(!is_group),

@@ -2,7 +2,7 @@
 
 use engine::command::SCRIPT_FROM;
 use engine::{Event, EventKind};
-use picture::{Action, Area, Color, Dash, Handle, Icon, Item, Part, Picture, Shade, Tone, point};
+use picture::{Action, Area, Color, Dash, Handle, Icon, Item, Part, Picture, Shade, Tone, ViewChange, point};
 use viewkit::Font;
 use viewkit::labels::Space;
 
@@ -136,8 +136,11 @@ fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, 
     let is_past = index < excerpt.present;
     let ends = [point(frame.gutter.max(1.0), y), point(frame.rows.right() - 2.0, y)];
     let line = Part::line(ends, Tone::Bad, 2.5).dash(if is_past { Dash::Solid } else { Dash::Dashed });
-    let click =
-        if is_movable { Action::Drag(Handle::LastCommand) } else { Action::Select(format!("event:{}", event.index)) };
+    let click = if is_movable {
+        Action::Drag(Handle::LastCommand)
+    } else {
+        Action::View(ViewChange::Select(format!("event:{}", event.index)))
+    };
     picture.add(Item::new(format!("line:{id}")).with(line).on_click(click.clone()));
 
     // Draw the label on the line.

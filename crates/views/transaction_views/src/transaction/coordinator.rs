@@ -8,7 +8,7 @@ use engine::event::Api;
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{EventKind, NodeId};
 use messages::{tr, trn};
-use picture::{Action, Area, Control, Dash, Icon, Item, ItemId, Part, Picture, Tone, marks};
+use picture::{Action, Area, Control, Dash, Icon, Item, ItemId, Part, Picture, Tone, ViewChange, marks};
 use viewkit::shapes::Pill;
 use viewkit::{Font, gap};
 
@@ -88,7 +88,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     // Clicking the card selects the broker that is the coordinator.
     if model.input.subject.options.opens_cards {
         let broker = model.log.latest().and_then(|it| it.coordinator);
-        card.click = broker.map(|id| Action::Select(ItemId::Broker(id).to_string()));
+        card.click = broker.map(|id| Action::View(ViewChange::Select(ItemId::Broker(id).to_string())));
     }
 
     // Animate the card before its countdown appears, or after the countdown disappears.

@@ -1,7 +1,7 @@
 //! The row for the partitions that have no lane.
 
 use messages::{tr, trn};
-use picture::{Action, Area, Item, Part, Shade, Tone, marks, point};
+use picture::{Action, Area, Item, Part, Shade, Tone, ViewChange, marks, point};
 use viewkit::Font;
 
 use super::chips::marker_tone;
@@ -48,5 +48,8 @@ pub fn row(model: &Model<'_>, tracks: &[Track<'_>], area: Area) -> Item {
         .with(line);
     let signs_max = (signs.width / 15.0) as usize;
     let item = item.with_all(partitions.iter().copied().enumerate().take(signs_max).map(sign));
-    Item { click: partitions.first().map(|next| Action::Focus(next.name.clone())), ..item.label(sentence) }
+    Item {
+        click: partitions.first().map(|next| Action::View(ViewChange::Focus(next.name.clone()))),
+        ..item.label(sentence)
+    }
 }

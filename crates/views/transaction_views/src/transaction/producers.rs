@@ -1,7 +1,7 @@
 //! Lays out the producers' boxes (cards) in the transaction view.
 
 use messages::tr;
-use picture::{Action, Area, Item, ItemId, Part, Picture, Size, Tone, marks};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Size, Tone, ViewChange, marks};
 use viewkit::options::FIRST_PRODUCER;
 use viewkit::{Font, font_size, gap, shapes};
 
@@ -144,7 +144,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
         let mut note =
             shapes::omitted("more-producers", more.inset(gap::LARGE, 0.0), &[(order.len() - shown, "producer")]);
         note.parts.insert(0, marks::lane(more.inset(0.0, 1.0)));
-        picture.add(note.on_click(Action::Show(FIRST_PRODUCER.to_owned(), producers[next].name.to_string())));
+        picture.add(
+            note.on_click(Action::View(ViewChange::Show(FIRST_PRODUCER.to_owned(), producers[next].name.to_string()))),
+        );
     }
 
     // Connect two producers that share a transactional ID, unless that would reveal one that has not started.

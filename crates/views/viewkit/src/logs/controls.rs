@@ -1,7 +1,7 @@
 //! Controls that line up from the right end of a heading.
 
 use messages::tr;
-use picture::{Action, Area, Control, ControlKind, Picture, Segment};
+use picture::{Action, Area, Control, ControlKind, Picture, Segment, ViewChange};
 
 use crate::{Press, Subject, gap};
 
@@ -16,7 +16,7 @@ pub fn place_right(picture: &mut Picture, room: &mut Area, keep: f32, control: C
 
 /// Moves the focus between topics or producers: all of them side by side if they fit `room`, else a button.
 pub fn switcher(noun: &str, names: &[&str], current: &str, room: f32, subject: &Subject) -> Control {
-    let focus = |name: &str| Action::Focus(name.to_owned());
+    let focus = |name: &str| Action::View(ViewChange::Focus(name.to_owned()));
     let segment = |name: &&str| {
         let label = subject.label(name);
         Segment::new(label, focus(name)).named(Press::FOCUS.with(name)).chosen(*name == current)

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use engine::snapshot::{Fate, LogRecord};
 use messages::tr;
 use picture::marks::{self, Emphasis};
-use picture::{Action, Area, Item, ItemId, Part, Shape, Tone};
+use picture::{Action, Area, Item, ItemId, Part, Shape, Tone, ViewChange};
 
 use super::{Keys, MovedKey};
 use crate::logs::{self, CHIP_PARTS, Lane, Topic};
@@ -153,5 +153,5 @@ pub(super) fn place_name(entry: &MovedKey) -> String {
 }
 
 pub(super) fn select(entry: &MovedKey) -> Action {
-    Action::Select(format!("{SELECTION}{}", place_name(entry)))
+    Action::View(ViewChange::Select(format!("{SELECTION}{}", place_name(entry))))
 }

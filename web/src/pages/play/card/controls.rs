@@ -119,7 +119,7 @@ impl Controls {
         let Some(button @ Segment { action, is_on: false, .. }) = card.button(id) else { return };
         let result = match action {
             Action::Refuse(reason) => Err(reason.clone()),
-            Action::Run(_) => self.give(&|_, _| player::commands_of(action)),
+            Action::Run(_) => self.give(&|_, _| Ok(views::click::commands(action).to_vec())),
             _ => self
                 .playground
                 .update(|bench, player| bench.perform(player, action))

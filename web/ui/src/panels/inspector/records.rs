@@ -5,7 +5,7 @@ use std::rc::Rc;
 use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
-use picture::{Action, RecordPlace};
+use picture::{Action, RecordPlace, ViewChange};
 use presentation::panels::inspector::{hex, shares};
 use views::Find;
 use yew::{Html, html};
@@ -27,7 +27,7 @@ pub(super) fn newest(session: &Session, name: &str, partition: &PartitionSnapsho
                 key_chip(&styles, &held.record),
             ),
         };
-        let (session, action) = (session.clone(), Action::Select(id));
+        let (session, action) = (session.clone(), Action::View(ViewChange::Select(id)));
         let onclick = move |_| drop(session.apply(|player| player.perform(&action)));
         html! { <button key={held.offset} type="button" class="button quiet" {onclick}>{ format!("{} ", held.offset) }{ label }</button> }
     };

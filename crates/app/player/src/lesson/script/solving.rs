@@ -9,7 +9,7 @@ use course::{Move, Settings};
 use engine::{InputError, Time};
 use messages::Language;
 use moves::variation;
-use picture::{Action, Picture};
+use picture::{Action, Picture, ViewChange};
 use slices::pause;
 use views::{BoardState, Subject};
 
@@ -28,7 +28,7 @@ impl Attempt {
     pub async fn make(&mut self, script: &Script<'_>, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
         // Apply the action. A setting is handled separately, because it simulates the run again.
         match turn {
-            Turn::Act(Action::Set(name, value)) if name != views::QUERY => {
+            Turn::Act(Action::Set(name, value)) => {
                 return Box::pin(self.switch(script, player, name, value)).await;
             }
             Turn::Act(action) => player.perform(action)?,
@@ -205,7 +205,7 @@ impl Script<'_> {
         let Turn::Act(action @ Action::Run(_)) = turn else {
             return Err(InputError::new("lesson.step", format!("The control \"{name}\" does not run a command.")));
         };
-        crate::commands_of(&action)?.iter().try_for_each(|command| player.act(None, command).map(drop))
+        player.give(&action)
     }
 
     /// Returns a copy of the player that draws the picture as the step configures it.
@@ -255,6 +255,9 @@ impl Script<'_> {
             Turn::Act(Action::Set(name, value)) => {
                 return MadeMove::setting(self.lesson, self.slider(index), name, value);
             }
+            Turn::Act(Action::View(ViewChange::Query(query))) => {
+                return MadeMove::setting(self.lesson, None, picture::QUERY, query);
+            }
             Turn::Act(action) => action,
         };
         let english = (!player.language().is_english()).then(|| player.copy_in(Language::ENGLISH));
@@ -285,7 +288,7 @@ impl Script<'_> {
         Ok(match written {
             Move::Wait => named(Turn::Wait),
             Move::Type(line) => named(Turn::Type(line.to_owned())),
-            Move::Set(name, value) => named(Turn::Act(Action::Set(name.to_owned(), value.to_owned()))),
+            Move::Set(name, value) => named(Turn::Act(Action::assigning(name, value))),
             Move::Press(name) => {
                 let (picture, offers) = self.picture_and_offers(index, player).await;
                 let offer = offered::find_bound_move(&picture, &offers, name).ok_or_else(|| {

@@ -1,6 +1,6 @@
 //! Helpers that read the visible items, text and numbers of a picture.
 
-use picture::{Action, Area, Control, Item, Picture, Shape, Text};
+use picture::{Action, Area, Control, Item, Picture, Shape, Text, ViewChange};
 use views::Subject;
 
 use super::play::Stop;
@@ -50,7 +50,7 @@ impl<'a> Screen<'a> {
     /// Returns whether a control selects the named item. Always false for a figure, which is exported without controls.
     pub fn has_switch_to(&self, name: &str) -> bool {
         let mut actions = self.picture.controls.iter().flat_map(Control::actions);
-        !self.is_figure && actions.any(|action| matches!(action, Action::Focus(own) if own == name))
+        !self.is_figure && actions.any(|action| matches!(action, Action::View(ViewChange::Focus(own)) if own == name))
     }
 
     pub fn item(&self, id: &str) -> Option<&'a Item> {

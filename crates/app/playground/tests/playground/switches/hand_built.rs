@@ -52,7 +52,7 @@ fn switches(player: &mut Player, view: View) -> BTreeSet<(String, String)> {
     player.set_view(view);
     let picture = player.picture(SIZES[1]).expect("the view draws a picture");
     let set = picture.controls.iter().flat_map(Control::actions).filter_map(|action| match action {
-        Action::Set(name, value) if name != views::QUERY => Some((name.clone(), value.clone())),
+        Action::Set(name, value) => Some((name.clone(), value.clone())),
         _ => None,
     });
     let typed = picture.controls.iter().filter_map(|control| match &control.kind {

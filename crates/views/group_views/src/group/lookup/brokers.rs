@@ -1,6 +1,6 @@
 //! The brokers under the strip. The group rests on the leader of its partition, and travels when that changes.
 
-use messages::{Language, tr, trn};
+use messages::{tr, trn};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Tone, marks, point};

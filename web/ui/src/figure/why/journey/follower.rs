@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
-use picture::{Action, Area, ItemId};
+use picture::{Action, Area, ItemId, ViewChange};
 use player::Player;
 use presentation::journey::{Card, Content, Direction, Standing, neighbor};
 use slices::Slices;
@@ -128,7 +128,8 @@ impl Follower {
         let picture = self.0.session.picture().unwrap_or_default();
         self.0.session.apply(|player| {
             // Following a record is never refused.
-            let _ = neighbor(player, &picture, direction).map(|place| player.perform(&Action::Follow(place)));
+            let _ = neighbor(player, &picture, direction)
+                .map(|place| player.perform(&Action::View(ViewChange::Follow(place))));
         });
     }
 
