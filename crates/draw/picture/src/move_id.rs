@@ -42,20 +42,17 @@ impl MoveId {
     }
 
     /// Whether `written`, a name from a lesson file, refers to this id. `written` may omit the value, the target or
-    /// both.
+    /// both. It may also shorten the target at a colon, as `click@time:2000ms` does for `click@time:2000ms:88`.
     pub fn matches(&self, written: &str) -> bool {
         if self.verb == SET {
             return self.value.as_deref() == Some(written);
         }
         let Some(rest) = written.strip_prefix(self.verb) else { return false };
-        let rest = skip_part(rest, ':', self.value.as_deref());
-        skip_part(rest, '@', self.target.as_deref()).is_empty()
+        let after_value = self.value.as_deref().and_then(|value| rest.strip_prefix(':')?.strip_prefix(value));
+        let rest = after_value.unwrap_or(rest);
+        let omitted = rest.strip_prefix('@').and_then(|start| self.target.as_deref()?.strip_prefix(start));
+        rest.is_empty() || omitted.is_some_and(|omitted| omitted.is_empty() || omitted.starts_with(':'))
     }
-}
-
-/// Strips a leading `separator` and `part` from `text`, if they are present.
-fn skip_part<'a>(text: &'a str, separator: char, part: Option<&str>) -> &'a str {
-    part.and_then(|part| text.strip_prefix(separator)?.strip_prefix(part)).unwrap_or(text)
 }
 
 impl fmt::Display for MoveId {
@@ -77,10 +74,20 @@ mod tests {
     fn only_whole_parts_of_an_id_can_be_left_out() {
         let id = MoveId::new("send").with("fares").on("producer:app");
         assert_eq!(id.to_string(), "send:fares@producer:app");
-        for written in ["send", "send:fares", "send@producer:app", "send:fares@producer:app"] {
+        for written in ["send", "send:fares", "send@producer", "send@producer:app", "send:fares@producer:app"] {
             assert!(id.matches(written), "{written}");
         }
-        for written in ["", "sen", "send-keyless", "send:", "send:fare", "send:fares2", "send@producer:app-2"] {
+        for written in [
+            "",
+            "sen",
+            "send-keyless",
+            "send:",
+            "send:fare",
+            "send:fares2",
+            "send@",
+            "send@prod",
+            "send@producer:app-2",
+        ] {
             assert!(!id.matches(written), "{written}");
         }
     }
