@@ -106,6 +106,17 @@ for (const scene of ["keys A,B", "topic\ntopic t records=12\nconsumer A offset=9
   });
 }
 
+for (const scene of ["keys A,B", "topic\nconsumer A", "sketch\nbox A", 'topic\nconsumer A\nstep "One"\np send t a']) {
+  test(`readers see a note whose target is gone in ${scene.replaceAll("\n", " / ")}`, async ({ course, axe }) => {
+    const widget = await course(tag(`${scene}\nnote A "Drawn"\nnote "Old label" "<b>Look</b>"`));
+    const warning = widget.locator(".widget-left-out");
+    await expect(warning).toHaveText("The picture does not show “Old label”, so this note is left out: <b>Look</b>");
+    await axe();
+    await widget.evaluate((element) => element.setAttribute("language", "de"));
+    await expect(warning).toHaveText("Das Bild zeigt „Old label“ nicht, daher fehlt diese Anmerkung: <b>Look</b>");
+  });
+}
+
 test("a sketch keeps its text as text, fits a narrower column and is saved", async ({ page, course, axe }) => {
   const widget = await course(tag('sketch\nbox a "<b>Shop</b>"\nrow a, Serializer, Partitioner, Accumulator\na -> Serializer "send()"'));
   const picture = widget.locator(".picture-svg");

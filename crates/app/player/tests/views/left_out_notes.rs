@@ -4,6 +4,8 @@ use figure::{Figure, Note};
 use player::figures::{self, FigureRun, LetteredSketch, left_out_warning};
 use slices::at_once;
 
+use crate::exercises::Learner;
+
 const MISSING: &str = "note \"Copies the leader\" \"It lags.\"";
 
 fn figure(text: &str) -> Figure {
@@ -36,4 +38,12 @@ fn a_key_map_reports_its_missing_note() {
 fn a_sketch_reports_its_missing_note() {
     let sketch = LetteredSketch::of(&figure("sketch\nbox shop\nnote shop \"Drawn\"")).expect("it is a sketch");
     assert_only_missing(&sketch.notes_left_out());
+}
+
+#[test]
+fn an_exercise_reports_a_missing_note_only_after_the_answer() {
+    let question = "group\ntopic orders partitions=3\ngroup A,B,C\nask \"How many are idle?\" idle=0 | 1\n10s D join";
+    let mut learner = Learner::new(&format!("{question}\n{MISSING}"));
+    assert_eq!(learner.watch().notes_left_out, []);
+    assert_only_missing(&learner.answer("1").notes_left_out);
 }

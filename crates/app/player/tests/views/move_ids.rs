@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use course::OwnLesson;
-use picture::{Action, ControlKind, Picture, Segment};
+use course::{Lesson, OwnLesson};
+use picture::{Action, ControlKind, MoveId, Picture, Segment};
 use player::{LessonRunner, Offered, Opening, Player, check_lesson, find_move, keep_buttons, offered};
 
-use crate::support::{LAPTOP, scenario};
+use crate::support::{LAPTOP, scenario, shipped};
 
 const FILE: &str = include_str!("../../../../../examples/my-goal.toml");
 
@@ -100,6 +100,24 @@ fn a_file_that_names_a_move_by_its_label_does_not_open() {
         assert_eq!(problem.line, text.lines().position(|line| line.contains("Kill: Broker 2")).map(|index| index + 1));
         let own = OwnLesson::read("mine", text.as_bytes()).expect("the file is valid");
         assert!(Opening::of_own(&own, &|name| Ok(scenario(name))).is_err());
+    }
+}
+
+/// Built-in lessons are not checked when they open, and no solution plays their `buttons` or `by_hand`.
+#[test]
+fn the_buttons_of_built_in_lessons_have_known_verbs() {
+    for file in std::fs::read_dir("../../../static/lessons").expect("the folder exists") {
+        let name = file.expect("it can be listed").file_name().into_string().expect("its name is text");
+        if !name.ends_with(".toml") {
+            continue;
+        }
+        let lesson = Lesson::from_toml(&shipped(&format!("lessons/{name}"))).expect(&name);
+        let steps = || lesson.acts.iter().flat_map(|act| &act.steps);
+        let lists = lesson.acts.iter().map(|act| &act.buttons).chain(steps().map(|step| &step.buttons));
+        let by_hand = steps().flat_map(|step| &step.action).flat_map(|action| &action.by_hand);
+        for id in lists.flatten().flatten().chain(by_hand.filter(|written| !written.contains('='))) {
+            assert!(views::Press::verbs().any(|verb| verb == MoveId::verb_in(id)), "{name} has \"{id}\"");
+        }
     }
 }
 
