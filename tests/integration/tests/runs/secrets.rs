@@ -269,6 +269,50 @@ fn a_released_link_with_an_unknown_config_opens_whole() {
 }
 
 #[test]
+fn a_stored_link_with_config_spellings_opens_typed_and_without_a_notice() {
+    let stored = concat!(
+        r#"{"name":"a","kafka":"4.3.1","seed":0,"cluster":{"brokers":3,"configs":{"simulator.network.jitter.ms":"2"}},"#,
+        r#""topic":[{"name":"t"}],"producer":[{"name":"p","client":"java","configs":{"app.resend":"true"}}],"#,
+        r#""network":{"delay":"1 ms"}}"#,
+    );
+    let full: serde_json::Value = serde_json::from_str(stored).expect("JSON");
+    let drop = json!({ "do": "alter_configs", "set": { "simulator.network.drop.response": "p" } });
+    let old = json!({
+        "engine": 5,
+        "scenario": { "full": full },
+        "scenario_hash": crc32fast::hash(stored.as_bytes()),
+        "commands": [{ "moment": { "time": 1000 }, "command": drop }],
+    });
+    let shared = decode(&sealed(2, &deflated(old.to_string().as_bytes()))).expect("a link");
+    let LinkScenario::Full(scenario) = &shared.scenario else { panic!("the link holds its scenario") };
+    assert!(scenario.producers[0].application.resends());
+    assert_eq!(*shared.commands[0].command, Command::DropResponse { producer: "p".into() });
+    assert_eq!(replay(&shared, scenario).expect("it fits").notices, [] as [&str; 0]);
+}
+
+#[test]
+fn the_configs_of_an_application_and_disabled_ones_lose_their_secrets() {
+    let configs = json!({ "ssl.key.password": SECRET, "plugin.salt": SECRET, "client.id": "kept" });
+    let application = json!({ "producer_configs": configs });
+    let given = json!({
+        "name": "leaky",
+        "producer": [{ "name": "p", "disabled_configs": configs }],
+        "consumer": [{
+            "name": "c",
+            "application": application,
+            "disabled_application": application,
+            "disabled_configs": configs,
+        }],
+    });
+    let scenario: Scenario = course::read::json(&given.to_string()).expect("a scenario");
+    let link = encode(&Shared::new(LinkScenario::Full(Box::new(scenario.clone()))));
+    for saved in [scenario_to_toml(&scenario), scenario_to_json(&scenario), content(&link)] {
+        assert_clean(&saved);
+        assert_eq!(saved.matches("kept").count(), 4, "{saved}");
+    }
+}
+
+#[test]
 fn a_command_from_a_script_loses_unknown_values_and_url_credentials() {
     let commands = [
         json!({ "do": "producer", "name": "p", "configs": { "plugin.salt": SECRET } }),
