@@ -8,7 +8,7 @@ export async function declarations({ inputs, outputs, views }) {
   // A type that goes both ways is declared as an input, in which fields that have a default are optional.
   const definitions = { ...tidy(outputs).definitions, ...tidy(inputs).definitions, View: structuredClone(views) };
   matchApi(definitions);
-  keepReleased(definitions);
+  keepDocumented(definitions);
   walk({ definitions }, simplify);
   const options = { bannerComment: "", additionalProperties: false, unreachableDefinitions: true, style: { printWidth: 120 } };
   const text = await compile({ type: "object", definitions }, "Root", options);
@@ -34,8 +34,8 @@ function matchApi({ Event, LogRecord, RecordOrigin }) {
   Object.assign(LogRecord.properties, structuredClone(RecordOrigin.properties));
 }
 
-/** Where the released declarations promised more than the Rust types do. */
-function keepReleased({ Preload, TransactionEvent }) {
+/** Where the documented declarations differ from the Rust types. Programs that follow them must keep compiling. */
+function keepDocumented({ Preload, TransactionEvent }) {
   Preload.required = ["partition"];
   TransactionEvent.oneOf.push(ref("GroupEvent"));
 }

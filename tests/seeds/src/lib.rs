@@ -23,7 +23,7 @@ pub fn spread<T>(sizes: impl Iterator<Item = T>, case_index: usize, case_count: 
     sizes.enumerate().filter(move |(index, _)| is_own(*index)).map(|(_, size)| size)
 }
 
-/// Returns whether slow tests of many similar files must check every file, as they do in the full test.
+/// Returns whether slow tests of many similar cases must check every case, as they do in the full test.
 pub fn runs_all_fixed_cases() -> bool {
     env::var("FIXED_CASES").is_ok_and(|which| which == "all")
 }

@@ -14,7 +14,7 @@ fn has_example(code: &str) -> bool {
 }
 
 /// The crates whose doctests run in plain `cargo test`.
-const RELEASED: [&str; 3] = ["partitioner", "assignor", "engine"];
+const PUBLIC: [&str; 3] = ["partitioner", "assignor", "engine"];
 
 /// The packages that the development profile optimizes.
 fn optimized_packages() -> Vec<String> {
@@ -66,23 +66,23 @@ fn every_doctest_runs_in_cargo_test_or_in_the_full_test() {
         let name = package.name.as_str();
         let src = sources::folder_of(&package) + "src/";
         let has_doctests = all.iter().any(|source| source.path.starts_with(&src) && has_example(&source.text));
-        let is_released = RELEASED.contains(&name);
-        if library.doctest != (has_doctests && is_released) {
+        let is_public = PUBLIC.contains(&name);
+        if library.doctest != (has_doctests && is_public) {
             broken.push(format!("{name} needs doctest = {}", !library.doctest));
         }
-        let must_be_listed = has_doctests && !is_released;
+        let must_be_listed = has_doctests && !is_public;
         if must_be_listed != deferred.iter().any(|listed| listed == name) {
             let change = if must_be_listed { "added to" } else { "removed from" };
             broken.push(format!("{name} must be {change} deferred-doctests in Cargo.toml"));
         }
     }
-    assert_none(&broken, "`cargo test` runs the doctests of the released crates, and the full test runs the others");
+    assert_none(&broken, "`cargo test` runs the doctests of the public crates, and the full test runs the others");
 }
 
 #[test]
 fn a_package_has_one_integration_program() {
-    // Only two packages are allowed several test binaries. `tests` has separate binaries for the workspace checks, the
-    // released API and the product. `optimized_tests` contains the test binaries of many crates.
+    // Only two packages are allowed several test binaries. `tests` has separate binaries for the workspace checks and the
+    // product. `optimized_tests` contains the test binaries of many crates.
     let broken: Vec<String> = sources::packages()
         .iter()
         .filter(|package| !["tests", "optimized_tests"].contains(&package.name.as_str()))

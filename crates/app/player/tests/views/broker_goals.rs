@@ -171,7 +171,6 @@ fn a_key_can_be_removed_completely() {
     figure.press(&["Send a tombstone for c", "Roll", "Clean", "Skip ahead: The tombstone"]);
     assert!(matches!(figure.action("Clean"), Action::Refuse(_)));
     figure.press(&["Send", "Roll", "Clean"]);
-    // A released lesson looks for a key in this headline.
     assert_eq!(figure.fact("outcome.headline"), "Keys b and c are completely removed");
 }
 
