@@ -237,7 +237,10 @@ fn escape(text: &str) -> String {
 }
 
 fn unescape(text: &str) -> Option<String> {
-    Some(percent_decode_str(text).decode_utf8().ok()?.into_owned())
+    let decoded = percent_decode_str(text).decode_utf8().ok()?;
+    // A link that is cut off inside an escape must not name another column.
+    let is_whole = decoded.len() + 2 * text.matches('%').count() == text.len();
+    is_whole.then(|| decoded.into_owned())
 }
 
 fn shortened(text: &str) -> String {
