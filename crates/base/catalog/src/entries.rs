@@ -57,6 +57,8 @@ pub fn read(text: &str) -> Result<Contents, Problem> {
         return Err(Problem::error(None, format!("A catalog is limited to {}.", units::memory(BYTES_MAX as u64))));
     }
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    // `msgmerge` writes these comments above obsolete messages, but the parser does not know them.
+    let text = text.replace("\n#~|", "\n#|");
     let file = ferrocat_po::parse_po(&text).map_err(|error| {
         let line = error.position().map(|position| position.line());
         Problem::error(line, format!("This is not valid PO syntax: {}.", error.message()))
