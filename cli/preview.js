@@ -75,8 +75,8 @@ export class Preview {
       case "frame.html":
         return this.#sendPage(response, () => readFile(join(siteFolder(), "frame.html"), "utf8"));
       case "article.html":
-        // A page that says the file is gone still reloads when it is back.
-        return this.#sendPage(response, async () => articlePage(this.#file, await readInput(this.#file).catch((error) => Buffer.from(explain(error)))));
+        // A page that says why the file cannot be read still reloads when it changes.
+        return this.#sendPage(response, () => this.#article().catch((error) => articlePage(this.#file, Buffer.from(explain(error)))));
       case "reload.js":
         return send(response, 200, await readFile(new URL("reload.js", import.meta.url)), "text/javascript");
       case "changes":
@@ -91,6 +91,10 @@ export class Preview {
         return catalog ? send(response, 200, catalog) : this.#sendSiteFile(path, response);
       }
     }
+  }
+
+  async #article() {
+    return articlePage(this.#file, await readInput(this.#file));
   }
 
   /**
