@@ -30,8 +30,9 @@ pub fn as_searched(scenario: &Scenario) -> Scenario {
         match member {
             Member::Consumer(given) if !member.has_progress() => whole.consumers.push(*given.clone()),
             Member::Consumer(given) => {
-                let ConsumerSpec { configs, processing, .. } = scaler.consumer(given, "");
-                whole.consumers.push(ConsumerSpec { configs, processing, only: Vec::new(), ..*given.clone() });
+                let ConsumerSpec { configs, application, processing, .. } = scaler.consumer(given, "");
+                let only = Vec::new();
+                whole.consumers.push(ConsumerSpec { configs, application, processing, only, ..*given.clone() });
             }
             Member::Share(given) => {
                 let subscribe = given.subscribe.clone();
