@@ -99,16 +99,17 @@ fn fields_and_commands_are_spelled_back_as_they_were_given() {
     let mut written = spelled_scenario(scenario(typed()));
     let found = serde_json::to_value(&written).unwrap();
     let given = spelled();
-    for pointer in [
-        "/cluster",
-        "/producer/0/configs",
-        "/consumer",
-        "/script/0",
-        "/script/1",
-        "/script/2/only",
-        "/script/2/command/configs",
+    for place in [
+        "cluster",
+        "producer/0/configs",
+        "consumer",
+        "script/0",
+        "script/1",
+        "script/2/only",
+        "script/2/command/configs",
     ] {
-        assert_eq!(found.pointer(pointer), given.pointer(pointer), "{pointer}");
+        let pointer = format!("/{place}");
+        assert_eq!(found.pointer(&pointer).unwrap(), given.pointer(&pointer).unwrap(), "{place}");
     }
     read_scenario(&mut written);
     assert_eq!(written, scenario(typed()));
@@ -128,30 +129,26 @@ fn an_edit_by_name_replaces_and_removes_fields() {
 
 #[test]
 fn an_invalid_value_is_reported_where_it_was_written() {
-    for (pointer, value, path) in [
-        ("/consumer/0/configs/app.commit", json!("never"), r#"consumer[0].configs."app.commit""#),
-        ("/producer/0/configs/app.resend", json!("yes"), r#"producer[0].configs."app.resend""#),
-        ("/cluster/configs/simulator.storage", json!("tape"), r#"cluster.configs."simulator.storage""#),
-        (
-            "/cluster/brokers/1/configs/simulator.storage",
-            json!(""),
-            r#"cluster.brokers[1].configs."simulator.storage""#,
-        ),
+    for (place, value, path) in [
+        ("consumer/0/configs/app.commit", json!("never"), r#"consumer[0].configs."app.commit""#),
+        ("producer/0/configs/app.resend", json!("yes"), r#"producer[0].configs."app.resend""#),
+        ("cluster/configs/simulator.storage", json!("tape"), r#"cluster.configs."simulator.storage""#),
+        ("cluster/brokers/1/configs/simulator.storage", json!(""), r#"cluster.brokers[1].configs."simulator.storage""#),
     ] {
-        assert_eq!(refused(spelled(), pointer, value), path);
+        assert_eq!(refused(spelled(), place, value), path);
     }
-    for (pointer, value, path) in [
-        ("/network/jitter", json!("61 s"), "network.jitter"),
-        ("/network/loss_per_million", json!(500_001), "network.loss_per_million"),
-        ("/consumer/0/application/commit", json!("before"), "consumer[0].application.commit"),
+    for (place, value, path) in [
+        ("network/jitter", json!("61 s"), "network.jitter"),
+        ("network/loss_per_million", json!(500_001), "network.loss_per_million"),
+        ("consumer/0/application/commit", json!("before"), "consumer[0].application.commit"),
     ] {
-        assert_eq!(refused(typed(), pointer, value), path);
+        assert_eq!(refused(typed(), place, value), path);
     }
 }
 
 /// The path of the error that a changed value causes.
-fn refused(mut given: Value, pointer: &str, value: Value) -> String {
-    *given.pointer_mut(pointer).unwrap() = value;
+fn refused(mut given: Value, place: &str, value: Value) -> String {
+    *given.pointer_mut(&format!("/{place}")).unwrap() = value;
     let error = Simulation::new(&scenario(given)).unwrap_err();
     assert_eq!(error.code, "scenario.config", "{error}");
     error.path

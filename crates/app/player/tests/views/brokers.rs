@@ -157,7 +157,7 @@ fn the_check_warns_of_too_few_brokers_and_says_what_to_set() {
     );
     assert_eq!(messages(&bare(&[two, TOPIC, CONSUMER])), [""; 0]);
     let raised = "action.settings = { 'cluster.offsets.topic.replication.factor' = '4' }";
-    let shipped = format!("title = 'T'\nscenario = 'range-vs-round-robin'\n[[step]]\ncaption = 'Text.'\n{raised}");
+    let shipped = format!("title = 'T'\nscenario = 'exactly-once'\n[[step]]\ncaption = 'Text.'\n{raised}");
     assert_eq!(
         messages(&shipped),
         ["Groups get no coordinator: __consumer_offsets needs 4 brokers and the cluster has 3."]

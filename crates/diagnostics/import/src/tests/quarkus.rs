@@ -9,7 +9,10 @@ fn channels_become_clients_with_smallryes_defaults() {
     let ([producer], [consumer, _]) = (&built.scenario.producers[..], &built.scenario.consumers[..]) else {
         panic!("{:?}", built.scenario)
     };
-    assert_eq!(pairs(&producer.configs), "acks=1 app.resend=true linger.ms=20 reconnect.backoff.max.ms=10000");
+    assert_eq!(
+        pairs(&producer.spelled_configs()),
+        "acks=1 app.resend=true linger.ms=20 reconnect.backoff.max.ms=10000"
+    );
     assert_eq!(producer.workload.as_ref().unwrap().topic, "prod.routes");
     assert_eq!(
         pairs(&consumer.spelled_configs()),
