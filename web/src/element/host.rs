@@ -71,8 +71,10 @@ impl Host {
     pub async fn catalog(&self, address: &str) -> Result<String, InputError> {
         let download = Promise::resolve(&self.call("catalog", &address.into(), &JsValue::UNDEFINED));
         let text = JsFuture::from(download).await.map_err(|error| {
-            let message = Reflect::get(&error, &"message".into()).ok().and_then(|message| message.as_string());
-            InputError::new("file.unreachable", message.unwrap_or_default()).at("messages")
+            let field = |name: &str| Reflect::get(&error, &name.into()).ok().and_then(|value| value.as_string());
+            let is_undecodable = field("code").is_some_and(|code| code == "language.catalog");
+            let code = if is_undecodable { "language.catalog" } else { "file.unreachable" };
+            InputError::new(code, field("message").unwrap_or_default()).at("messages")
         })?;
         Ok(text.as_string().unwrap_or_default())
     }
