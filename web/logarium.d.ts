@@ -1069,10 +1069,18 @@ export type Command =
       do: "producer";
       /** The producer's name, which must be unique. */
       name: string;
+      /** What the application does with this producer. */
+      application?: ProducerApplication;
       /** The client library, such as `java` (the default), `librdkafka` or `sarama`. */
       client?: string;
       /** Producer configs, named as in the client library, such as `linger.ms`. */
       configs?: {
+        [k: string]: string;
+      };
+      /** Fields of `application` that a switch has turned off. */
+      disabled_application?: ProducerApplication;
+      /** Configs that a switch has turned off. Their values are kept, so that switching back restores them. With `transactional.id` among them, the application skips its transactional calls. */
+      disabled_configs?: {
         [k: string]: string;
       };
       /** How old the producer's metadata is at the start. The first refresh comes that much earlier. */
@@ -1297,8 +1305,20 @@ export type Command =
       do: "set_workload";
       /** The producer's name. */
       producer: string;
-      /** The new workload, whose `start` is measured from now. Omit it to stop sending. An empty workload resumes the stopped one at its next record. */
+      /** The new workload, whose `start` is measured from now. Omit it to stop sending. */
       workload?: Workload;
+    }
+  | {
+      /** Resumes a producer's stopped workload at its next record, so that `count` stays its total. */
+      do: "resume_workload";
+      /** The producer's name. */
+      producer: string;
+    }
+  | {
+      /** Drops a producer's next Produce response and closes that connection. The broker has written the batch by then. */
+      do: "drop_response";
+      /** The producer's name. */
+      producer: string;
     }
   | {
       /** Drops a producer's connections. Requests in flight are lost. */
@@ -1491,6 +1511,8 @@ export type Command =
       do: "consumer";
       /** The consumer's name, which is also its `client.id`. It must be unique. */
       name: string;
+      /** What the application does with this consumer. */
+      application?: ConsumerApplication;
       /** The topics (`events`) or partitions (`events-2`) to read without subscribing. */
       assign?: string[];
       /** Keeps a consumer without a group this many records behind the high watermark. The default is 0. */
@@ -1503,6 +1525,12 @@ export type Command =
       };
       /** Forwards every consumed record to another topic. */
       copy_to?: CopyTo;
+      /** Fields of `application` that a switch has turned off. */
+      disabled_application?: ConsumerApplication;
+      /** Configs that a switch has turned off. Their values are kept, so that switching back restores them. */
+      disabled_configs?: {
+        [k: string]: string;
+      };
       /** Whether the consumer has been there since its topics were empty. Its first partitions then start at their beginning, and its group has committed that position unless the application never commits. Afterward, the library's default for `auto.offset.reset` applies. This has no effect if that config is set. */
       established?: boolean;
       /** How many exceptions from `poll` the application tolerates. By default it closes the consumer after the first. */
@@ -1751,6 +1779,48 @@ export type Command =
  * - `in_lost`: `commitSync()` in `onPartitionsLost`.
  */
 export type CommitKind = "sync" | "async" | "auto" | "in_revoked" | "in_lost";
+
+/**
+ * When an application commits the offsets of a poll, relative to processing its records.
+ * - `before`: A crash can skip records.
+ * - `after`: A crash can repeat records.
+ */
+export type CommitOrder = "before" | "after";
+
+/**
+ * When a consumer commits its offsets.
+ * - `in_poll`: Auto-commit, inside `poll`.
+ * - `in_background`: Auto-commit, on a timer of another thread.
+ * - `before_processing`: After each `poll`, before its records are processed.
+ * - `after_processing`: After the records of each `poll` are processed.
+ * - `on_command`: Only on a command, or never.
+ */
+export type CommitTiming = "in_poll" | "in_background" | "before_processing" | "after_processing" | "on_command";
+
+/**
+ * The state of a consumer or a share consumer. If several apply, it is the one that is listed first.
+ * - `crashed`: Its process was killed.
+ * - `not_started`: Its start time is still in the future.
+ * - `failed`: An error has stopped it.
+ * - `closed`: `close` has returned.
+ * - `frozen`: Its process is suspended.
+ * - `leaving`: `close` or `unsubscribe` is running.
+ * - `timed_out`: It exceeded `max.poll.interval.ms`, and has not polled since.
+ * - `not_polling`: The application has stopped calling `poll`.
+ * - `rebalancing`: It is joining its group, or is changing its assignment.
+ * - `running`: It polls the partitions that it has, if any.
+ */
+export type ConsumerState =
+  | "crashed"
+  | "not_started"
+  | "failed"
+  | "closed"
+  | "frozen"
+  | "leaving"
+  | "timed_out"
+  | "not_polling"
+  | "rebalancing"
+  | "running";
 
 /** How the record's partition was chosen. */
 export type Decision =
@@ -2254,6 +2324,7 @@ export type EventKind =
       /** A client logged a warning. */
       kind: "warned";
       client: Node;
+      reason: WarningReason;
       /** The text, as the library prints it. */
       text: string;
     }
@@ -2813,6 +2884,63 @@ export type Status = "pending" | "done" | "failed";
  */
 export type Surface = "thrown" | "future";
 
+/**
+ * What happens when a timer expires.
+ * - `poll_interval`: A consumer exceeds `max.poll.interval.ms`.
+ * - `poll_check`: A consumer notices that it has exceeded `max.poll.interval.ms`.
+ * - `session`: The coordinator removes a member whose heartbeats have stopped.
+ * - `old_session`: The coordinator removes the member that a consumer was before it restarted or rejoined.
+ * - `initial_delay`: The coordinator stops waiting for more members of a new classic group.
+ * - `rebalance_timeout`: The coordinator stops waiting for the members of a classic group to rejoin.
+ * - `record_lock`: The records that a stopped share consumer has acquired become available again.
+ * - `metadata`: A client whose metadata lacks partitions refreshes it.
+ * - `transaction`: The coordinator aborts an open transaction.
+ * - `blocked_call`: A blocked producer call throws.
+ * - `broker_session`: The controller fences a broker whose heartbeats have stopped.
+ * - `replica_lag`: A leader removes a follower that has stopped fetching from the ISR.
+ */
+export type TimerKind =
+  | "poll_interval"
+  | "poll_check"
+  | "session"
+  | "old_session"
+  | "initial_delay"
+  | "rebalance_timeout"
+  | "record_lock"
+  | "metadata"
+  | "transaction"
+  | "blocked_call"
+  | "broker_session"
+  | "replica_lag";
+
+/** What a timer belongs to. */
+export type TimerOwner =
+  | {
+      /** A consumer or a share consumer, by name. */
+      kind: "consumer";
+      id: string;
+    }
+  | {
+      /** A producer, by name. */
+      kind: "producer";
+      id: string;
+    }
+  | {
+      /** A group, by id. */
+      kind: "group";
+      id: string;
+    }
+  | {
+      /** A transaction, by its transactional id. */
+      kind: "transaction";
+      id: string;
+    }
+  | {
+      /** A broker, by id. */
+      kind: "broker";
+      id: number;
+    };
+
 /** An event about a producer id, a transaction or its markers. */
 export type TransactionEvent =
   | {
@@ -3021,6 +3149,15 @@ export type TransactionState =
 export type WaitReason = "metadata" | "buffer" | "coordinator" | "batches";
 
 /**
+ * Why a client or the controller logged a warning.
+ * - `config`: The client ignored, adjusted or advised against one of its configs at startup, or the simulator ignores a feature or a broker config.
+ * - `poll_timeout`: The consumer exceeded `max.poll.interval.ms`.
+ * - `producer_failed`: A consume-transform-produce application stopped because its producer cannot continue.
+ * - `missing_topic`: A group leader assigned no partitions because a topic does not exist.
+ */
+export type WarningReason = "config" | "poll_timeout" | "producer_failed" | "missing_topic";
+
+/**
  * What an application does when the producer's queue is full. This does not apply to libraries that block instead.
  * - `drop`: Drops the record.
  * - `retry`: Polls and retries the record. Later records wait.
@@ -3106,6 +3243,13 @@ export type RawRequest =
       /** The coordinator's epoch. */
       coordinator_epoch: number;
     };
+
+/**
+ * Whether a broker keeps its disk when it restarts.
+ * - `persistent`: The broker keeps its logs.
+ * - `ephemeral`: The broker always starts with an empty disk, like a replaced pod with an `emptyDir` volume.
+ */
+export type Storage = "persistent" | "ephemeral";
 
 /**
  * A way to draw a simulation.
@@ -3264,7 +3408,25 @@ export interface CallSnapshot {
   deadline: number | null;
 }
 
-/** A consumer. */
+/** What a consumer's application does with its records and offsets. */
+export interface ConsumerApplication {
+  /** Calls `commitSync` before or after it processes the records of each poll. Auto-commit is then off by default. */
+  commit?: CommitOrder;
+  /** Writes a copy of each record to this topic, with a producer of its own. Auto-commit is then off by default. */
+  output_topic?: string;
+  /** Polls on a separate thread until this many records wait to be processed. The limit is 10,000. */
+  poll_ahead?: number;
+  /** The configs of the producer that writes to `output_topic`. */
+  producer_configs?: {
+    [k: string]: string;
+  };
+  /** Whether it stores each offset for auto-commit after it has processed the record. The default is false. */
+  store_offsets?: boolean;
+  /** Writes the output and commits the offsets in transactions. The `transactional.id` is this prefix followed by the consumer's name, so members with the same prefix do not fence each other. */
+  transactional_id_prefix?: string;
+}
+
+/** The latest instance of a consumer. */
 export interface ConsumerSnapshot {
   name: string;
   /** The consumer's `client.rack`. */
@@ -3288,6 +3450,30 @@ export interface ConsumerSnapshot {
   recent: ReadRecord[];
   /** Null without a `group.id`. */
   membership: MembershipSnapshot | null;
+  state: ConsumerState;
+  /** Whether it subscribes, and so joins its group. Otherwise it assigns itself partitions. */
+  is_subscribed: boolean;
+  /** Whether its library is built on librdkafka. */
+  is_librdkafka: boolean;
+  /** Whether `auto.offset.reset=latest` decides where it starts without a committed offset. */
+  starts_at_end: boolean;
+  /** The topics of which it assigns itself every partition, including new ones. */
+  whole_topics: string[];
+  /** The topics that it subscribes to or has partitions of, with the partition count in its metadata. */
+  topics: [string, number | null][];
+  /** When the next periodic metadata refresh is due. */
+  metadata_due: number | null;
+  /** The lowest offset of a record that it has read, sorted by partition. A restart in the same group keeps these. */
+  first_reads: [TopicPartition, number][];
+  /** How many records of its last `poll` the application has not finished, by partition. */
+  unprocessed: [TopicPartition, number][];
+  /** The time that the application takes for a record. */
+  processing: string;
+  /** When it commits. */
+  commits: CommitTiming;
+  poll: PollLoop;
+  /** Its `max.poll.interval.ms`, if it is going to exceed it. */
+  poll_deadline: PollDeadline | null;
 }
 
 /** Where a consumer forwards records. The key, value and headers are kept, and the producer chooses the partition. */
@@ -3352,6 +3538,10 @@ export interface GroupMemberSnapshot {
   is_joining: boolean;
   /** When the member's session expires unless it sends a heartbeat. */
   session_ends: number | null;
+  /** The name of the consumer that joined with this member id. Null if no consumer of the run matches. */
+  consumer: string | null;
+  /** False if that consumer has restarted or has joined again under another id. */
+  is_current: boolean;
 }
 
 /** Committed offsets of a group. */
@@ -3700,15 +3890,57 @@ export interface PartitionState {
   aborted: AbortedTransaction[];
 }
 
+/** A consume-transform-produce application. */
+export interface Pipeline {
+  /** The name of its consumer. */
+  consumer: string;
+  /** The topic that it writes to. */
+  output_topic: string;
+}
+
+/** A `max.poll.interval.ms` that the application is going to exceed. */
+export interface PollDeadline {
+  /** When the application left `poll`. */
+  since: number;
+  /** When the interval ends. */
+  until: number;
+  /** When the client acts on it. librdkafka checks twice a second, and a Java member of a KIP-848 group checks at its next heartbeat, so this is exact only once the interval has ended. */
+  noticed: number;
+}
+
+/** The batch and the timers of a consumer's poll loop. */
+export interface PollLoop {
+  /** The first offset and the end offset of each part of the current batch, in processing order. */
+  batch: [TopicPartition, [number, number]][];
+  /** When the application left `poll`. Null while it is in `poll`. */
+  polled: number | null;
+  /** `max.poll.interval.ms`, if the library enforces it. */
+  interval_max: string | null;
+  /** `auto.commit.interval.ms`, if the library commits periodically. */
+  commit_interval: string | null;
+  /** When that interval ends. */
+  commit_due: number | null;
+  /** Whether that commit is sent without waiting for `poll`. */
+  commits_in_background: boolean;
+}
+
 /** A consumer's position in a partition. */
 export interface PositionSnapshot {
   topic: string;
   /** The partition number. */
   partition: number;
-  /** The next offset to read. */
+  /** The next offset to read, or 0 until it is known. */
   position: number;
+  /** False until the consumer has looked up its position. */
+  is_known: boolean;
   /** The id of the broker that the consumer fetches from. */
   read_from: number | null;
+}
+
+/** What a producer's application does with its records. */
+export interface ProducerApplication {
+  /** Whether it sends a record again, up to `retries` times, after the producer has reported that the record failed. This needs the Java client. The default is false. */
+  resend?: boolean;
 }
 
 /** A producer instance. */
@@ -3725,6 +3957,8 @@ export interface ProducerState {
   configs: {
     [k: string]: string;
   };
+  /** The consume-transform-produce application that owns this producer, if one does. */
+  pipeline: Pipeline | null;
   /** The partition count of each topic in the producer's cached metadata. */
   metadata: {
     [k: string]: number;
@@ -3763,6 +3997,12 @@ export interface ProducerState {
   metrics: {
     [k: string]: number;
   };
+  /** Whether its library is built on librdkafka. */
+  is_librdkafka: boolean;
+  /** Whether its workload sends a record again that librdkafka's full queue has refused. */
+  retries_when_full: boolean;
+  /** `linger.ms`. */
+  linger: string;
 }
 
 /** A partition leader's state for one producer id. */
@@ -3935,6 +4175,10 @@ export interface ShareConsumerSnapshot {
   recent: ReadRecord[];
   /** When the next heartbeat is due. */
   heartbeat_due: number | null;
+  /** What the consumer as a whole is doing. `state` is only that of its membership. */
+  consumer_state: ConsumerState;
+  /** The subscribed topics, with the partition count in its metadata. */
+  metadata: [string, number | null][];
 }
 
 /** A share partition: one share group's state for one partition. */
@@ -4006,6 +4250,8 @@ export interface Snapshot {
   share_consumers: ShareConsumerSnapshot[];
   /** The share partitions, sorted by group and partition. */
   share_partitions: SharePartitionSnapshot[];
+  /** The timers that will expire unless something intervenes, the earliest first. A session that heartbeats keep alive is not among them, and neither is a poll interval that the application will meet. */
+  timers: Timer[];
 }
 
 /** The state of the partitioning strategy for records without a key, for one topic. */
@@ -4017,6 +4263,20 @@ export interface StickySnapshot {
   produced_bytes: number;
   /** The byte count at which the producer may switch partitions, or 0 if the strategy does not count bytes. */
   threshold_bytes: number;
+}
+
+/** A running timer that somebody waits for. */
+export interface Timer {
+  /** What happens when it expires. */
+  kind: TimerKind;
+  /** Whose timer it is. */
+  owner: TimerOwner;
+  /** When it started. */
+  since: number;
+  /** When it expires. */
+  until: number;
+  /** The config that sets its length. */
+  config: string;
 }
 
 /** A partition of a topic. */
@@ -4160,6 +4420,8 @@ export interface BrokerSpec {
   produce_time?: string;
   /** The `broker.rack`. */
   rack?: string;
+  /** This broker's storage. It overrides the cluster's. */
+  storage?: Storage;
 }
 
 /** The brokers of the cluster and how replicas are placed on them. */
@@ -4186,12 +4448,16 @@ export interface Cluster {
   first_producer_id?: number;
   /** A separate seed for replica placement. By default it is derived from the scenario's seed. */
   placement?: number;
+  /** The storage of every broker. The default is `persistent`. */
+  storage?: Storage;
 }
 
 /** A consumer. With `subscribe`, `pattern` or `re2j`, it joins the group that its `group.id` config names. With `assign`, it reads fixed partitions. */
 export interface Consumer {
   /** The consumer's name, which is also its `client.id`. It must be unique. */
   name: string;
+  /** What the application does with this consumer. */
+  application?: ConsumerApplication;
   /** The topics (`events`) or partitions (`events-2`) to read without subscribing. */
   assign?: string[];
   /** Keeps a consumer without a group this many records behind the high watermark. The default is 0. */
@@ -4204,6 +4470,12 @@ export interface Consumer {
   };
   /** Forwards every consumed record to another topic. */
   copy_to?: CopyTo;
+  /** Fields of `application` that a switch has turned off. */
+  disabled_application?: ConsumerApplication;
+  /** Configs that a switch has turned off. Their values are kept, so that switching back restores them. */
+  disabled_configs?: {
+    [k: string]: string;
+  };
   /** Whether the consumer has been there since its topics were empty. Its first partitions then start at their beginning, and its group has committed that position unless the application never commits. Afterward, the library's default for `auto.offset.reset` applies. This has no effect if that config is set. */
   established?: boolean;
   /** How many exceptions from `poll` the application tolerates. By default it closes the consumer after the first. */
@@ -4230,6 +4502,10 @@ export interface Consumer {
 export interface Network {
   /** The one-way network latency. The default is 0. */
   delay?: string;
+  /** Each message is delayed by a random extra time, up to this long. The default is 0, and the limit is 1 minute. */
+  jitter?: string;
+  /** How many of a million transmissions are lost, so that TCP retransmits them. The default is 0, and the limit is 500,000. */
+  loss_per_million?: number;
 }
 
 /** Records that are already in a partition at the start. Give `keys` and `values` for one batch per record, or `records` for filler records in batches of equal size. */
@@ -4258,10 +4534,18 @@ export interface Preload {
 export interface Producer {
   /** The producer's name, which must be unique. */
   name: string;
+  /** What the application does with this producer. */
+  application?: ProducerApplication;
   /** The client library, such as `java` (the default), `librdkafka` or `sarama`. */
   client?: string;
   /** Producer configs, named as in the client library, such as `linger.ms`. */
   configs?: {
+    [k: string]: string;
+  };
+  /** Fields of `application` that a switch has turned off. */
+  disabled_application?: ProducerApplication;
+  /** Configs that a switch has turned off. Their values are kept, so that switching back restores them. With `transactional.id` among them, the application skips its transactional calls. */
+  disabled_configs?: {
     [k: string]: string;
   };
   /** How old the producer's metadata is at the start. The first refresh comes that much earlier. */
@@ -4304,13 +4588,15 @@ export interface Scenario {
   topic?: TopicSpec[];
 }
 
-/** A command that runs automatically, after everything else that happens at the same time. */
+/** A command that runs automatically at a set time. */
 export interface Scripted {
   /** When the command runs, measured from the start. */
   at: string;
   /** The command to run. */
   command: Command;
-  /** Includes this entry only for the listed values of the scenario's `choices`, such as `["crash=between"]`. `"after 3 entries"` runs the command within its instant, once that many queue entries have been processed. */
+  /** Runs the command after this many of the messages, timers and commands at that time. By default it runs after all of them. */
+  after_entries?: number;
+  /** Includes this entry only for the listed values of the scenario's `choices`, such as `["crash=between"]`. */
   only?: string[];
 }
 
