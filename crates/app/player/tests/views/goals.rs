@@ -51,7 +51,7 @@ fn a_mistake_gets_its_reply_and_another_way_than_the_solution_counts() {
 #[test]
 fn a_long_attempt_is_noticed_and_can_still_succeed() {
     let mut open = at_step("two-sends-one-crash", "split-anyway");
-    let moves = ["send:fares", "abort", "send:fares", "send:driver-payouts", "commit", "send:fares"];
+    let moves = ["send:fares", "abort", "send:fares", "send:payouts", "commit", "send:fares"];
     assert_eq!(moves.map(|name| press(&mut open, name).is_astray), [false, false, false, false, false, true]);
     press(&mut open, "commit");
     assert_eq!(press(&mut open, "crash").state, GoalState::Met);

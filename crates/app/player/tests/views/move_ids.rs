@@ -86,7 +86,8 @@ fn a_goal_can_be_written_with_ids_and_an_error_lists_them() {
 fn a_file_that_names_a_move_by_its_label_does_not_open() {
     let later_step = |action: &str| format!("{FILE}\n[[step]]\ncaption = 'Later.'\naction = {{ {action} }}");
     for text in [
-        FILE.replace("layers =", "buttons = ['Kill: Broker 2']\nlayers ="),
+        "title = 'T'\n[[act]]\nid = 'a'\ntitle = 'A'\nscenario = 'find-the-coordinator'\nbuttons = ['Kill: Broker 2']"
+            .to_owned(),
         FILE.replace("heading =", "buttons = ['Kill: Broker 2']\nheading ="),
         FILE.replace("kill@broker:1", "Kill: Broker 2"),
         FILE.replace("kill@broker:2", "Kill: Broker 2"),

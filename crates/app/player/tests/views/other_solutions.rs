@@ -235,7 +235,8 @@ fn the_default_segment_keeps_a_record_for_both_limits() {
 #[test]
 fn moving_the_playhead_is_not_a_failed_try() {
     let mut learner = Learner::at("crash-anywhere", "earliest");
-    assert!(!learner.wins(&["Click: time:2000ms"]));
+    assert!(!learner.wins(&["click@time:2000ms"]));
+    assert_eq!(learner.player.now(), engine::Time::from_millis(2_000));
     let card = learner.rest().goal.unwrap();
     assert_eq!((card.current_reply(), card.tries.len()), (None, 0));
 }
@@ -251,6 +252,6 @@ fn the_previous_result_has_the_units_of_the_slider() {
 #[test]
 fn a_question_that_follows_actions_keeps_a_solution_with_a_detour() {
     let mut learner = Learner::at("change-the-protocol", "overlap");
-    assert!(learner.wins(&["Restart with CooperativeSticky", "Restart with both assignors"]));
+    assert!(learner.wins(&["restart-cooperative", "restart-both-assignors"]));
     assert!(!learner.go_on().has_undone && learner.runner.is_on_own_run());
 }

@@ -181,8 +181,8 @@ fn the_time_bar_has_the_same_key_moments_after_a_reload() {
     for (slug, step, action) in [
         ("what-is-kafka", "charged", "resume-polling@consumer:billing"),
         ("protocol-race", "slow-member", "stop-polling@consumer:B"),
-        ("high-watermark", "unblocked", "Kill: Broker 3"),
-        ("compaction", "no-trace", "Skip ahead"),
+        ("high-watermark", "unblocked", "kill@broker:3"),
+        ("compaction", "no-trace", "skip"),
     ] {
         let (runner, player) = at_step(slug, step);
         let mut learner = Learner { opening: opening(slug), runner, player };

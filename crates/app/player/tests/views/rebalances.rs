@@ -268,7 +268,7 @@ fn lesson_pictures_show_what_their_text_is_about() {
         ("eager-rebalance", "assign", "Leader"),
         ("eager-rebalance", "leave", "5.6 s in total"),
         ("consumer-protocol-rebalance", "leave", "4.0 s in total"),
-        ("cooperative-rebalance", "second-round", "cooperative-sticky assignor · round 2"),
+        ("cooperative-rebalance", "second-round", "No owner for 3.0 s"),
         ("sticky-moves-less", "join-all", "from A"),
     ] {
         assert_says(&look(&mut at_step(slug, step).1, LAPTOP), phrase);
@@ -277,9 +277,12 @@ fn lesson_pictures_show_what_their_text_is_about() {
 
 #[test]
 fn the_lookup_takes_a_group_id_and_lets_its_coordinator_be_killed() {
-    let (runner, mut player) = at_step("find-the-coordinator", "hashed");
+    let mut opening = crate::support::opening("find-the-coordinator");
+    Rc::make_mut(&mut opening.lesson).acts[0].buttons = None;
+    opening.step = Some("hashed".to_owned());
+    let (runner, mut player) = LessonRunner::open(opening).expect("it opens");
     player.set_subject(Subject { adjustable: None, ..player.subject().clone() });
     let mut tab = Tab(runner, player);
     assert!(tab.after(0).controls.iter().any(|control| control.id == "consumer.group.id"));
-    assert_eq!(claim(&tab.press("Kill: Broker 1").after(10), &[]), "no-coordinator");
+    assert_eq!(claim(&tab.press("Kill: Broker 3").after(10), &[]), "no-coordinator");
 }

@@ -101,8 +101,8 @@ fn a_solution_that_later_steps_cannot_use_is_kept_too() {
     let mut learner = Learner::at("eager-rebalance", "stall-it");
     learner.make("wait");
     learner.runner.try_again(&mut learner.player);
-    learner.make("Stop polling: consumer:A");
-    learner.make("Add a consumer");
+    learner.make("stop-polling@consumer:A");
+    learner.make("add-consumer");
     assert_eq!(learner.state(), GoalState::Met);
     let work = learner.work();
     learner.back();

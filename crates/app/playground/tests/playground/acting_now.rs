@@ -239,7 +239,7 @@ fn no_control_in_any_view_starts_another_run() {
                 _ => None,
             });
             for setting in pressed.chain(typed) {
-                let is_view_input = course::settings::is_view_input(setting);
+                let is_view_input = setting == picture::QUERY || course::settings::is_view_input(setting);
                 assert!(is_view_input || live::split(setting).is_some(), "{} {view:?}: {setting}", example.id);
             }
         }

@@ -62,7 +62,7 @@ impl Page {
     }
 
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), InputError> {
-        self.bench.perform(&mut self.player, &Action::Set(name.to_owned(), value.to_owned())).map(|()| self.finish())
+        self.bench.perform(&mut self.player, &Action::assigning(name, value)).map(|()| self.finish())
     }
 
     pub fn take(&mut self, steps: &str) -> Result<(), String> {
