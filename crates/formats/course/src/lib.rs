@@ -10,9 +10,11 @@ mod brokers;
 #[cfg(feature = "check")]
 pub mod check;
 pub mod claim;
+mod completion;
 pub mod condition;
 mod diagnostic;
 pub mod event_query;
+pub mod former_progress;
 pub mod glossary;
 pub mod goal;
 pub mod guess;
@@ -40,6 +42,7 @@ mod traced;
 mod tree;
 mod typography;
 
+pub use completion::Completion;
 pub use condition::{Condition, Observation};
 pub use diagnostic::{Diagnostic, Report, Severity};
 pub use glossary::Glossary;

@@ -1,15 +1,11 @@
 //! The learner's completed steps and answers, and how the browser stores them.
 
-mod former;
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value};
 
-use crate::lesson::{Lesson, Step};
 use crate::predict::Answer;
 use crate::stored;
-pub use former::{FormerLesson, FormerQuestion};
 
 /// Completed steps and answers for all lessons.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -25,19 +21,6 @@ pub struct LessonProgress {
     pub steps: BTreeSet<String>,
     /// Given answers by prediction id.
     pub answers: BTreeMap<String, Answer>,
-}
-
-/// How far the user has got on a lesson's main path.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Completion {
-    /// Completed steps.
-    pub done: usize,
-    /// All steps.
-    pub steps: usize,
-    /// Completed steps that are not on the main path.
-    pub optional: usize,
-    /// The last step that was completed without a gap before it.
-    pub reached: Option<String>,
 }
 
 impl Progress {
@@ -100,18 +83,6 @@ impl Progress {
 
     pub fn is_complete(&self, lesson: &str, step: &str) -> bool {
         self.lessons.get(lesson).is_some_and(|progress| progress.steps.contains(step))
-    }
-
-    pub fn completion(&self, lesson: &Lesson) -> Completion {
-        let is_done = |step: &&Step| self.is_complete(&lesson.slug, &step.id);
-        let completed = self.lessons.get(&lesson.slug).map_or(0, |progress| progress.steps.len());
-        let done = lesson.main_path().filter(is_done).count();
-        Completion {
-            done,
-            steps: lesson.main_path().count(),
-            optional: completed - done,
-            reached: lesson.main_path().take_while(is_done).last().map(|step| step.id.clone()),
-        }
     }
 
     pub fn answer(&mut self, lesson: &str, prediction: &str, answer: Answer) {

@@ -8,7 +8,7 @@ use engine::event::MessageView;
 use engine::{Event, EventKind, MessageDetails, Timeline};
 use run_stats::RunStats;
 
-use crate::explanations::Explainer;
+use crate::explainer::Explainer;
 use crate::split_keys::KeyIndex;
 
 /// Messages whose fields are remembered.

@@ -1,29 +1,13 @@
 //! Gives a view the explanations of the moment that it draws.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use engine::Time;
 use explain::{Explanation, Naming, Scope, Sources};
 use messages::Language;
 
+use crate::explainer::Answer;
 use crate::{Input, Run, Subject};
-
-/// The explanations of one moment that have been asked for.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Explainer {
-    /// A picture is measured and drawn with the same list, so the latest is kept.
-    latest: RefCell<Option<Answer>>,
-    /// The English list has its own place, because a translated picture uses it too, for its facts.
-    latest_english: RefCell<Option<Answer>>,
-}
-
-#[derive(Clone, Debug)]
-struct Answer {
-    scope: Scope,
-    language: Language,
-    explanations: Rc<[Explanation]>,
-}
 
 impl Run<'_> {
     /// What is going on within a scope, most important first, in the picture's names and the current language.

@@ -11,6 +11,7 @@ pub mod corner;
 mod countdown;
 mod definition;
 pub mod events;
+mod explainer;
 mod explanations;
 pub mod font_size;
 mod fonts;

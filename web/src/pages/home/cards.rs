@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-pub use course::progress::Completion;
+pub use course::Completion;
 use course::{Index, IndexEntry, Lesson, Progress};
 use player::Preview;
 use serde::Deserialize;

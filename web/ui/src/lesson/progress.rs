@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use course::Progress;
-use course::progress::FormerLesson;
+use course::former_progress::FormerLesson;
 use player::{LessonRunner, Opening, Verdicts};
 
 use crate::loading::data;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use course::progress::FormerQuestion;
+use course::former_progress::FormerQuestion;
 use course::{Answer, Form};
 use messages::tr;
 use player::LessonRunner;

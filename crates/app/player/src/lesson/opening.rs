@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use course::progress::FormerQuestion;
+use course::former_progress::FormerQuestion;
 use course::{Act, Lesson, Progress, Settings, Step, suggest};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario, Time};

@@ -1,7 +1,7 @@
 //! The text and controls that a lesson shows beside its picture.
 //! An act is one part of a lesson. A prediction is a question that asks the learner what the next step will show.
 
-use course::progress::FormerQuestion;
+use course::former_progress::FormerQuestion;
 use std::collections::BTreeMap;
 
 use course::Template;

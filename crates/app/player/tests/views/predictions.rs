@@ -1,6 +1,6 @@
 //! A prediction's wording is true of the run that it is asked about, whatever was changed before.
 
-use course::progress::FormerQuestion;
+use course::former_progress::FormerQuestion;
 use course::{Answer, Control, Index, Prediction, Settings};
 use engine::Command;
 use player::{LessonRunner, Opening, Player};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use course::progress::FormerLesson;
+use course::former_progress::FormerLesson;
 use course::{Answer, Progress};
 
 fn former_lessons() -> BTreeMap<String, FormerLesson> {

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use super::Progress;
 use crate::lesson::Lesson;
+use crate::progress::Progress;
 
 /// What stored progress may hold of a built-in lesson that the lesson no longer has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
