@@ -47,6 +47,11 @@ pub const FILL_RATE: u32 = 10_000;
 /// Simulated seconds of the minute in which a producer fills its buffer.
 pub const FILL_SECONDS: u64 = 60;
 
+/// A producer with default values. The reference's `ProducerSpec` has other fields, and no `Default`.
+fn idle_producer() -> ProducerSpec {
+    serde_json::from_str(r#"{ "name": "idle" }"#).expect("a producer needs only a name")
+}
+
 /// A producer of 10,000 records a second in front of brokers that take 6,000: everything from `send` to the log,
 /// with a pool that is full most of the time.
 pub fn fill_the_buffer() -> Scenario {
@@ -71,7 +76,7 @@ pub fn fill_the_buffer() -> Scenario {
             rate: Some(FILL_RATE),
             ..Workload::default()
         }),
-        ..Default::default()
+        ..idle_producer()
     });
     scenario
 }

@@ -1,6 +1,6 @@
 //! `workloads CASE [REPEATS]`: measures one case natively, and prints a name and a number on each line.
 //!
-//! It does not use clap, because it is also compiled with the reference build's manifests, which lack that crate.
+//! It does not use clap, because it is also compiled in the reference build's workspace, which lacks that crate.
 
 use std::process::ExitCode;
 use std::time::Instant;

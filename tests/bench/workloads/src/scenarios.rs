@@ -5,6 +5,11 @@ use engine::{Command, Duration, Observer, Scenario, Time, Timeline};
 
 const TOPIC: &str = "events";
 
+/// A producer with default values. The reference's `ProducerSpec` has other fields, and no `Default`.
+fn idle_producer() -> ProducerSpec {
+    serde_json::from_str(r#"{ "name": "idle" }"#).expect("a producer needs only a name")
+}
+
 /// One topic with three replicas, and four producers that each send `burst` records `every` so often.
 fn cluster(brokers: u32, partitions: u32, every: Duration, burst: u32) -> Scenario {
     let mut scenario = Scenario::empty(brokers);
@@ -28,7 +33,7 @@ fn cluster(brokers: u32, partitions: u32, every: Duration, burst: u32) -> Scenar
                 burst: Some(burst),
                 ..Workload::default()
             }),
-            ..Default::default()
+            ..idle_producer()
         });
     }
     scenario

@@ -15,7 +15,7 @@ pub const REFERENCE: &str = "2e62fb3";
 /// The package with the engine's benchmarks.
 pub const WORKLOADS: &str = "tests/bench/workloads";
 
-/// Returns a folder below `target` with the reference's sources and Cargo manifests, and the current benchmark sources.
+/// Returns a folder below `target` with the reference's workspace, which has the current benchmark packages.
 pub fn export() -> Result<PathBuf> {
     let folder = super::folder().join(REFERENCE);
     if !folder.is_dir() {
@@ -69,7 +69,7 @@ fn unpack(folder: &Path) -> Result<()> {
 fn copy_sources(package: &str, to: &Path) -> Result<()> {
     let from = workspace::root().join(package);
     let mut names = files::relative(&from)?;
-    names.retain(|name| name.starts_with("src/") || name.starts_with("examples/"));
+    names.retain(|name| name == "Cargo.toml" || name.starts_with("src/") || name.starts_with("examples/"));
     names.iter().try_for_each(|name| copy_if_changed(&from.join(name), &to.join(name)))
 }
 

@@ -5,7 +5,7 @@
 //!
 //! `bench --time CASE` prints the milliseconds of one simulation, which `clients.mjs` compares with the reference's.
 //!
-//! It does not use clap, because it is also compiled with the reference build's manifests, which lack that crate.
+//! It does not use clap, because it is also compiled in the reference build's workspace, which lacks that crate.
 
 mod measure;
 mod peers;
