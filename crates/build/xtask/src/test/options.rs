@@ -10,7 +10,7 @@ use crate::workspace;
 /// The stages whose tests can be selected with filters.
 const FILTERED: [&str; 7] = ["native", "wasm", "outside", "released", "package", "browser", "hosts"];
 
-#[derive(clap::Args)]
+#[derive(clap::Parser)]
 #[command(after_help = stages::help())]
 pub struct Arguments {
     /// The stages to run, by default all but `hosts`. After one stage, other words select its tests by name
@@ -77,10 +77,7 @@ impl Options {
     /// Parses the words that follow `cargo xtask test`.
     #[cfg(test)]
     pub fn parse<'a>(words: impl IntoIterator<Item = &'a str>) -> Result<Self> {
-        match crate::Task::from_words(std::iter::once("test").chain(words))? {
-            crate::Task::Test(arguments) => Self::new(arguments),
-            _ => unreachable!("the command is `test`"),
-        }
+        Self::new(clap::Parser::try_parse_from(std::iter::once("test").chain(words))?)
     }
 
     /// The folder of the site under test.
