@@ -35,7 +35,18 @@ pub fn answer(request: Request, live: &Live) -> io::Result<()> {
         (Method::Get | Method::Head, path) => file(path, live).unwrap_or_else(|| error(404, "Not found.")),
         _ => error(501, "This server answers only GET and HEAD requests."),
     };
-    request.respond(response.with_header(header("Cache-Control", "no-store")))
+    send(request, response.with_header(header("Cache-Control", "no-store")))
+}
+
+/// Sends a response in one write. `Request::respond` writes the head first, and on a reused connection the body then
+/// waits up to 40 ms for TCP's delayed acknowledgment.
+fn send(request: Request, response: Response) -> io::Result<()> {
+    let is_head = *request.method() == Method::Head;
+    let mut bytes = Vec::new();
+    response.raw_print(&mut bytes, request.http_version().clone(), request.headers(), is_head, None)?;
+    let mut out = request.into_writer();
+    out.write_all(&bytes)?;
+    out.flush()
 }
 
 fn content(file: &Path, body: Vec<u8>) -> Response {
