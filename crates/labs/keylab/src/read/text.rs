@@ -81,15 +81,18 @@ impl TextFile {
             self.has_byte_order_mark = Some(text.starts_with('\u{feff}'));
             text = text.trim_start_matches('\u{feff}');
         }
-        for part in text.split_inclusive('\r') {
-            // The line feed after a carriage return ends the same line, even if it comes in the next piece.
-            let content = part.strip_prefix('\n').filter(|_| self.ends_in_carriage_return).unwrap_or(part);
-            self.ends_in_carriage_return = part.ends_with('\r');
-            out.push_str(content.trim_end_matches('\r'));
-            if self.ends_in_carriage_return {
+        // The line feed after a carriage return ends the same line, even if it comes in the next piece.
+        let rest = text.strip_prefix('\n').filter(|_| self.ends_in_carriage_return).unwrap_or(text);
+        let mut start = 0;
+        for end in memchr::memchr_iter(b'\r', rest.as_bytes()) {
+            out.push_str(&rest[start..end]);
+            start = end + 1;
+            if !rest[start..].starts_with('\n') {
                 out.push('\n');
             }
         }
+        out.push_str(&rest[start..]);
+        self.ends_in_carriage_return = text.ends_with('\r');
     }
 
     fn refusal(&self, decoded: &str, first_line: u32) -> InputError {
