@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { deflateSync } from "node:zlib";
 
-import { expect, test } from "../fixtures.mjs";
+import { expect, test } from "../course_page.mjs";
 
 /** @type {Record<string, string>} */
 const LINKS = JSON.parse(readFileSync(new URL("../../../static/lessons/removed-acts.json", import.meta.url), "utf8"));

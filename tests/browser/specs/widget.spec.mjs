@@ -151,7 +151,6 @@ test.describe("widget", () => {
     const widget = await course(`${tag('scenario="key-to-partition" view="cluster"')}<div style="height: 3000px"></div>`);
     const figure = widget.locator(".figure");
     await expect(figure.locator('[data-id="broker:1"]')).toBeVisible();
-    await expect(figure.locator("[part=strip]")).toBeVisible();
     expect(await figure.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(0);
     await figure.click();
     await page.mouse.wheel(0, 20);

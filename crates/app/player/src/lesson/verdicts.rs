@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     fn a_verdict_stays_when_the_scenario_changes_until_the_lesson_is_forgotten() {
-        check("8", false);
+        check("1", false);
         check("3", true);
     }
 }

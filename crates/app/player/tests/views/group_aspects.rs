@@ -135,7 +135,7 @@ fn round_robin_tiles_land_one_at_a_time() {
 
 #[test]
 fn tiles_of_different_topics_differ_in_shape() {
-    let picture = look(&mut at_step("range-vs-round-robin", "lopsided").1, LAPTOP);
+    let picture = look(&mut at_step("range-vs-round-robin", "in-turn").1, LAPTOP);
     let is_square = |id: &str| matches!(item(&picture, id).parts[0].shape, picture::Shape::Rect(_, ..0.1));
     assert_eq!(["partition:orders-0", "partition:payments-0"].map(is_square), [false, true]);
 }

@@ -93,7 +93,7 @@ fn an_open_question_and_constant_speed_have_no_breaks() {
 
 #[test]
 fn a_lesson_labels_only_the_past() {
-    let (_, mut player) = at_step("zombie-fencing", "replaced");
+    let (_, mut player) = at_step("staged/zombie-fencing", "fence");
     let moments = player.key_moments();
     assert!(moments.iter().any(|moment| moment.is_past) && moments.iter().any(|moment| !moment.is_past));
     assert!(moments.iter().all(|moment| moment.short_label.is_some() == moment.is_past), "{moments:?}");

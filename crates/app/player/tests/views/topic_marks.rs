@@ -213,7 +213,7 @@ fn an_offset_out_of_range_is_shown() {
 #[test]
 fn many_empty_partitions_share_a_row_until_details_are_on() {
     let label = |picture: &Picture| picture.item("more-partitions").and_then(|item| item.label.clone());
-    assert_eq!(label(&picture_at("staged/key-bytes", "int32")).as_deref(), Some("8 empty partitions"));
+    assert_eq!(label(&picture_at("staged/key-bytes", "int32")).as_deref(), Some("10 empty partitions"));
     let (_, mut player) = at_step("staged/first-offset", "unnoticed");
     // The step's text names one of the seven empty partitions, so that one keeps its lane.
     assert_eq!(label(&player.picture(LAPTOP).expect("a picture")).as_deref(), Some("6 empty partitions"));

@@ -21,7 +21,7 @@ done = { when = 'time', at = 'TIME' }
 [[prediction]]
 id = 'used'
 question = 'How many?'
-compute = { what = 'partitions_used', at = 'TIME' }
+compute = { what = 'value', path = 'topic/t/partitions', at = 'TIME', most = 9 }
 ";
 
 #[test]
