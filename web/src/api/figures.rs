@@ -28,7 +28,8 @@ pub fn compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> {
     }
     let compiled = figure.compile(&choices).map_err(to_js)?;
     // As text, because the module has the code to write a scenario that way already.
-    let runs = compiled.runs.iter().map(|run| serde_json::to_string(&run.scenario).expect("a scenario is plain data"));
+    let scenarios = compiled.runs.iter().map(|run| engine::spelling::spelled_scenario(run.scenario.clone()));
+    let runs = scenarios.map(|scenario| serde_json::to_string(&scenario).expect("a scenario is plain data"));
     let result = json!({
         "view": figure.view(),
         "runs": Vec::from_iter(runs),

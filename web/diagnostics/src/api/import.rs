@@ -24,5 +24,6 @@ fn import_json(bytes: &[u8]) -> Result<String, InputError> {
         return Err(InputError::new("scenario.invalid", message).hint("Use a smaller number."));
     }
     let notes = serde_json::Value::from(notes);
+    let scenario = engine::spelling::spelled_scenario(scenario);
     Ok(format!(r#"{{"scenario":{},"notes":{notes}}}"#, course::scenario_to_json(&scenario)))
 }
