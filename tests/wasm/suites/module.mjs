@@ -16,7 +16,7 @@ export async function run(t) {
   });
 
   await t.test("carries no section of names, which only a debugger would read", () => {
-    assert.deepEqual(WebAssembly.Module.customSections(module, "name"), []);
+    assert.equal(WebAssembly.Module.customSections(module, "name").length, 0);
   });
 
   await t.test("a module of another build is refused, and the right bytes then run", async () => {
