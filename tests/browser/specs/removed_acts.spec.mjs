@@ -46,11 +46,12 @@ test("a link for readers opens the run of its step", async ({ page }) => {
   await expectRun(page.locator("logarium-widget"));
 });
 
-test("the answer to a question that is no longer asked shows with its step", async ({ page }) => {
+test("the answer to a question that is no longer asked shows with its step and in the outline", async ({ page }) => {
   await page.addInitScript(() => {
     localStorage.setItem("logarium.progress", '{"lessons":{"transaction-limits":{"steps":[],"answers":{"when":70}}}}');
     localStorage.setItem("logarium.verdicts", '{"transaction-limits":{"when":{"Ok":70}}}');
   });
   await page.goto("#/learn/transaction-limits?step=scan");
-  await expect(page.locator("details.verdict.right")).toBeVisible();
+  await expect(page.locator(".step-result .verdict.right")).toBeVisible();
+  await expect(page.locator(".verdict.right")).toHaveCount(2);
 });

@@ -8,7 +8,7 @@ use presentation::settings::{applies_to, comparison};
 use ui::icons::Icon;
 use ui::lesson::handle::{LessonHandle, Move, use_lesson};
 use ui::lesson::progress;
-use ui::lesson::question::verdict;
+use ui::lesson::question::{former_verdict, verdict};
 use ui::lesson::settings::SettingFields;
 use web_sys::HtmlElement;
 use yew::{
@@ -130,7 +130,10 @@ fn outline(lesson: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>)
     let completed = steps().filter(|step| runner.progress().is_complete(slug, &step.id)).count();
     let (goals, stored) = (steps().filter(|step| step.goal.is_some()).count(), progress::goals());
     let met = steps().filter(|step| !runner.lesson().is_own && stored.is_complete(slug, &step.id)).count();
-    let made: Vec<_> = predictions.iter().filter(|one| runner.verdicts().of(slug, &one.id).is_some()).collect();
+    let is_made = |id: &str| runner.verdicts().of(slug, id).is_some();
+    let current = predictions.iter().filter(|one| is_made(&one.id)).map(|one| verdict(runner, &one.id));
+    let former = runner.former_questions().iter().filter(|one| is_made(&one.id)).map(|one| former_verdict(runner, one));
+    let made: Vec<Html> = current.chain(former).collect();
     html! {
         <>
             <h2>{ "In this lesson" }<span>{ format!("{completed} of {} steps done", steps().count()) }</span></h2>
@@ -138,7 +141,7 @@ fn outline(lesson: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>)
             if met > 0 { <h2>{ "Goals" }<span>{ format!("{met} of {goals} solved by you") }</span></h2> }
             if !made.is_empty() {
                 <h2>{ "Your predictions" }</h2>
-                <div>{ for made.iter().map(|prediction| verdict(runner, &prediction.id)) }</div>
+                <div>{ for made }</div>
             }
         </>
     }

@@ -515,4 +515,9 @@ impl LessonRunner {
     pub fn verdicts(&self) -> &Verdicts {
         &self.stage.opening.verdicts
     }
+
+    /// The questions that the lesson no longer asks.
+    pub fn former_questions(&self) -> &[course::former_progress::FormerQuestion] {
+        &self.stage.opening.former_questions
+    }
 }
