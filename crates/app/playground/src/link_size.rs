@@ -1,13 +1,14 @@
 //! Checks that a share link is small enough to be opened again.
 
-use course::link::{CONTENT_BYTES_MAX, decode};
+use course::link::{CONTENT_BYTES_MAX, VERSION, unpack};
 
 /// The best compression that DEFLATE can achieve.
 const COMPRESSION_RATIO_MAX: usize = 1_032;
 
-/// Whether a newly created link can be opened. Only long links are decoded to check this.
+/// Whether a newly created link can be opened. Only long links are unpacked to check this. They are not decoded,
+/// because a lesson would then download the parsers.
 pub fn can_reopen(link: &str) -> bool {
-    link.len() <= CONTENT_BYTES_MAX / COMPRESSION_RATIO_MAX || decode(link).is_ok()
+    link.len() <= CONTENT_BYTES_MAX / COMPRESSION_RATIO_MAX || unpack(link, VERSION as u8).is_ok()
 }
 
 #[cfg(test)]
