@@ -1,7 +1,8 @@
 //! Free lists of small blocks, by size, in front of a general allocator.
 //!
 //! The simulation frees most messages and events soon after it makes them. Reusing such a block takes a few
-//! instructions, and it is still in the processor's cache.
+//! instructions, and it is still in the processor's cache. `talc` alone slows playback by more than the benchmarks
+//! allow. See "Custom optimizations" in `tests/bench/README.md`.
 
 use std::alloc::{GlobalAlloc, Layout};
 use std::cell::Cell;

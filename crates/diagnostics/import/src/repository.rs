@@ -293,11 +293,11 @@ impl Selection {
         }
         let hand_offs = self.hand_off_paths();
         let code = self.files.iter().filter(|(path, _)| Language::of_file(path).is_some());
-        let surfaces = Vec::from_iter(code.map(|(path, (_, file))| Surface::of(path, &file)));
+        let surfaces = Vec::from_iter(code.map(|(path, (_, file))| Surface::of(path, file)));
         let mut known = Effects::default();
         let targets = Targets::of(&surfaces);
         let is_affecting = |(path, file): &(String, String)| {
-            let effects = targets.may_be_affected_by(path, &file).then(|| Effects::of(path, &file));
+            let effects = targets.may_be_affected_by(path, file).then(|| Effects::of(path, file));
             let affects = |effects| surfaces.iter().any(|surface| known.gather(&effects, surface));
             effects.is_some_and(affects) || hand_offs.contains(path)
         };
@@ -406,7 +406,7 @@ impl Selection {
     /// Adds an empty `logarium.toml` if there is none, because the check makes paths relative to that file.
     fn mark_folder(&mut self) {
         let has_answers = self.files.keys().any(|path| answers_folder(path).is_some());
-        let is_scenario = self.files.len() == 1 && self.files.values().all(|(_, file)| is_valid_scenario(&file));
+        let is_scenario = self.files.len() == 1 && self.files.values().all(|(_, file)| is_valid_scenario(file));
         if let Some(root) = self.first_root.take().filter(|_| !has_answers && !is_scenario) {
             self.keep(root + ANSWERS_FILE, Arrival::Found, String::new());
         }

@@ -85,6 +85,7 @@ impl Digest {
     }
 
     /// Adds the fields of an event. The events of every record and batch get only a few, because they are so frequent.
+    #[expect(clippy::too_many_lines, reason = "one match, so that the compiler reports a new kind of event")]
     fn fields(&mut self, kind: &EventKind) {
         match kind {
             EventKind::RecordPartitioned { record, partition, batch_size_bytes, .. } => {

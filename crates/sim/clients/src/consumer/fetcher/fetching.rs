@@ -167,7 +167,7 @@ impl Fetcher {
             // Another fetch would immediately return the same records.
             state.watched = Some(filtered.bound);
         }
-        if let Some(Piece::Record(first, _) | Piece::Filler { from: first, .. }) = filtered.pieces.iter().next() {
+        if let Some(Piece::Record(first, _) | Piece::Filler { from: first, .. }) = filtered.pieces.first() {
             self.first_reads.record(&fetched.partition, *first);
         }
         let mut records: Vec<(u64, Rc<Record>)> = Vec::new();
