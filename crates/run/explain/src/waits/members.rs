@@ -120,7 +120,7 @@ fn not_read(run: &RunFacts<'_>, kind: Kind, consumer: &ConsumerSnapshot, held: &
     };
     let mut outsiders = run.snapshot.consumers.iter().filter(is_outsider);
     let headline = if outsiders.any(|other| held.iter().any(|partition| other.reads(&partition.topic))) {
-        let reader = consumer.group().unwrap_or_else(|| run.label(&consumer.name)).to_owned();
+        let reader = consumer.group().map_or_else(|| run.label(&consumer.name), |group| &**group).to_owned();
         // Translators: {reader} is a group or a consumer.
         tr!("{reader} is not reading {partitions}")
     } else {
