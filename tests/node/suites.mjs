@@ -2,12 +2,16 @@
 // A suite exports `name` and `run(context)`, and awaits `context.test(name, body)` for each of its tests.
 // @ts-check
 import assert from "node:assert/strict";
+import { AsyncResource } from "node:async_hooks";
 import { readdirSync } from "node:fs";
 import { basename } from "node:path";
 import { test } from "node:test";
 
 /** The options of every test, so that a hang is a failure with a name. */
 export const TIME_LIMIT = { timeout: 120_000 };
+
+/** Code that awaits something which an earlier test has started would otherwise add its tests below that finished test. */
+const topLevelTest = AsyncResource.bind(test);
 
 /**
  * Returns the files of the suites in `wanted`, or all of them if it is empty.
@@ -33,7 +37,7 @@ export async function runSuites(files, context) {
     try {
       await runSuite(file, context);
     } catch (error) {
-      await test(basename(file.pathname), () => Promise.reject(error));
+      await topLevelTest(basename(file.pathname), () => Promise.reject(error));
     }
   }
 }
@@ -48,7 +52,7 @@ async function runSuite(file, context) {
   /** @type {(name: string, body: () => void | Promise<void>) => Promise<void>} */
   const testInSuite = (name, body) => {
     hasTest = true;
-    return test(`${suite.name}: ${name}`, TIME_LIMIT, body);
+    return topLevelTest(`${suite.name}: ${name}`, TIME_LIMIT, body);
   };
   await suite.run({ ...context, test: testInSuite });
   assert.ok(hasTest, "the suite ran no test");

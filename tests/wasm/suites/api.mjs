@@ -431,7 +431,8 @@ export async function run(t) {
 
   await t.test("a query takes every kind of event", async () => {
     const types = await readFile(`${t.dist}/logarium.d.ts`, "utf8");
-    const kinds = [...types.matchAll(/ kind: "(\w+)"(?! \|)/g)].map(([, kind]) => kind);
+    const withoutTimers = types.replace(/export type TimerOwner =.*?\n\n/s, "");
+    const kinds = [...withoutTimers.matchAll(/ kind: "(\w+)"(?! \|)/g)].map(([, kind]) => kind);
     const simulation = new Simulation("eager-rebalance");
     simulation.advance(5000);
     assert.deepEqual(simulation.events({ kinds }), simulation.events());
