@@ -21,7 +21,7 @@ pub struct Replay {
     /// The scenario with the link's settings applied. The sequence numbers below are valid only for it; on any other
     /// scenario, such as the second side of a comparison, use [`engine::timeline::by_time`].
     pub scenario: Scenario,
-    /// The link's [`comparison`], which replaces the one in its settings.
+    /// The link's [`comparison()`], which replaces the one in its settings.
     pub compare: Option<Side>,
     /// The commands, for `Timeline::with_commands`.
     pub commands: Vec<TimedCommand>,
