@@ -227,7 +227,7 @@ test("a teacher's catalog corrects a language, and leaves its other messages", a
 test("a catalog's bad message is reported once, and only in the console", async ({ page, course, log }) => {
   const warnings = [];
   page.on("console", (message) => warnings.push(message.text()));
-  const messages = catalog("fr", `msgid "Hint"\nmsgstr "open\n\n${play("Lire")}`);
+  const messages = catalog("fr", `msgid "Hint"\nmsgstr "{indice}"\n\n${play("Lire")}`);
   await course(figure(GROUP, `messages="${messages}"`).repeat(2));
   for (const widget of await page.locator("logarium-widget").all()) {
     await widget.scrollIntoViewIfNeeded();

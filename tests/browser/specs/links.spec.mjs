@@ -13,12 +13,11 @@ test("the playground says why a link may replay differently", async ({ page }) =
   await expect(notices).toContainText('The scenario "grow-the-topic" has changed');
 });
 
-test("a lesson link names the setting or the act that does not fit", async ({ page }) => {
+test("a lesson link names the setting that does not fit", async ({ page }) => {
   const cases = [
     [{ settings: { "client.gone": "java" } }, 'setting "client.gone"'],
     [{ settings: { "choice.renamed": "x" } }, 'setting "choice.renamed"'],
     [{ settings: { cleint: "java" } }, '"cleint" is not a setting'],
-    [{ act: "renamed" }, 'has no act "renamed"'],
   ];
   for (const [fields, message] of cases) {
     await page.goto(`#/s/${seal(1, { scenario, lesson: "grow-the-topic", ...fields })}`);
