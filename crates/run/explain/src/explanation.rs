@@ -155,6 +155,8 @@ pub struct Explanation {
     /// The slug of the lesson on the subject.
     pub lesson: Option<&'static str>,
     pub(crate) aspects: Aspects,
+    /// It counts the records of a run in which some may still be waiting, so nothing beside it is green.
+    pub(crate) is_provisional: bool,
 }
 
 /// Ends a headline with the current language's period.
@@ -192,6 +194,7 @@ impl Explanation {
             error: None,
             lesson: kind.lesson(),
             aspects: kind.aspects(),
+            is_provisional: false,
         }
     }
 

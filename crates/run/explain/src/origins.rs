@@ -40,7 +40,7 @@ pub fn add_crashes_of_frozen(run: &RunFacts<'_>, found: &mut [Explanation]) {
 pub fn interruption<'a>(run: &RunFacts<'a>, group: &Name) -> Option<(&'a Event, &'a Name)> {
     let members = run.consumers_of(group);
     let member = |name: &Name| members.iter().map(|member| &member.name).find(|own| *own == name);
-    // A process that has always been idle, or that was already closing, has no work to interrupt.
+    // A process that has always been idle, or that has already left its group, has no work to interrupt.
     let spans = || run.scene.run().ownership().spans(group);
     let has_owned = |name: &Name, event: &Event| {
         let is_member = members.iter().any(|own| own.name == *name && own.is_subscribed && !own.is_share());
@@ -50,8 +50,13 @@ pub fn interruption<'a>(run: &RunFacts<'a>, group: &Name) -> Option<(&'a Event, 
             members.iter().any(|own| own.name == *name && own.membership.iter().any(|it| it.instance.is_some()));
         let started = then.start_of(name).filter(|_| !is_static).map_or(Time::ZERO, |start| start.time);
         let mut owned = spans().filter(|span| span.owner.as_ref() == Some(name));
-        then.close_of(name).is_none()
-            && (!is_member || owned.any(|span| (started..=event.moment.time).contains(&span.from)))
+        let departure = latest!(
+            then,
+            EventKind::Group(GroupEvent::MemberRemoved { member, reason: RemovalReason::Left, .. })
+                if run.consumer_with_id(member) == Some(name)
+        );
+        let has_left = then.close_of(name).zip(departure).is_some_and(|(close, left)| close.index < left.index);
+        !has_left && (!is_member || owned.any(|span| (started..=event.moment.time).contains(&span.from)))
     };
     run.events().find_map(|event| match &event.kind {
         EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } })

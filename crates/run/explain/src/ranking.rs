@@ -120,7 +120,7 @@ pub(crate) fn rank(found: Vec<Explanation>, run: &RunFacts<'_>) -> Vec<Explanati
     let has_trouble = list.iter().any(is_stuck);
     list.retain(|own| !has_trouble || own.kind != Kind::Healthy);
     // A run in which records may be waiting gets its count of records without an all-clear.
-    let is_doubtful = list.iter().any(|own| own.kind == Kind::Healthy && own.detail.is_empty());
+    let is_doubtful = list.iter().any(|own| own.is_provisional);
     if has_trouble || is_doubtful {
         list.iter_mut().filter(|own| own.color == Color::Green).for_each(|own| own.color = Color::Neutral);
     }

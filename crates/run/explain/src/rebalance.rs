@@ -232,10 +232,11 @@ fn removal_origin(
         }
         RemovalReason::RebalanceTimeout | RemovalReason::RevocationTimeout | RemovalReason::NeverSynced => {
             // Not every library sends that interval as its rebalance timeout, so only a late poll proves it.
-            if earlier.poll_fault(name).is_some() {
+            let late_poll = earlier.poll_fault(name);
+            if late_poll.is_some() {
                 explanation.decided_by("max.poll.interval.ms", Some(owner));
             }
-            origin = silence.into_iter().chain(earlier.poll_fault(name)).max_by_key(|fault| fault.index);
+            origin = silence.into_iter().chain(late_poll).max_by_key(|fault| fault.index);
         }
         RemovalReason::ByAdmin | RemovalReason::Replaced => return None,
         RemovalReason::Left => {}

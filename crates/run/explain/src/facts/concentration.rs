@@ -99,14 +99,18 @@ fn why_no_hash(run: &RunFacts<'_>, majority: &Majority<'_>, are_all: bool) -> St
     }
 }
 
+/// Whether a partition has twice its fair share among so many, and at least 40%. Of two, it needs three quarters.
+fn is_outlier(topic: &TopicSnapshot, state: &PartitionSnapshot, partitions: u64) -> bool {
+    let share_min = (200 / partitions).clamp(40, 75);
+    let stored: u64 = topic.partitions.iter().map(|state| state.record_count).sum();
+    partitions > 1 && stored >= RECORDS_MIN && state.record_count * 100 >= stored * share_min
+}
+
 fn concentrated(run: &RunFacts<'_>, topic: &TopicSnapshot) -> Option<Explanation> {
     let name = |state: &PartitionSnapshot| TopicPartition { topic: Rc::clone(&topic.name), partition: state.partition };
     let count = |state: &PartitionSnapshot| crate::record_count(run.timeline.evidence(), &name(state), state);
     let fullest = topic.partitions.iter().max_by_key(|state| state.record_count)?;
-    // The partition has twice its fair share and at least 40%. Of two partitions, it has three quarters.
-    let share_min = (200 / topic.partitions.len() as u64).clamp(40, 75);
-    let stored: u64 = topic.partitions.iter().map(|state| state.record_count).sum();
-    if stored < RECORDS_MIN || fullest.record_count * 100 < stored * share_min {
+    if !is_outlier(topic, fullest, topic.partitions.len() as u64) {
         return None;
     }
     let at = name(fullest);
@@ -146,7 +150,7 @@ fn concentrated(run: &RunFacts<'_>, topic: &TopicSnapshot) -> Option<Explanation
             explanation.because_both(&share, tr!("One key always goes to the same partition."));
             explanation.about(RunEntity::Key(Rc::clone(key))).lesson = Kind::HotKey.lesson();
         }
-        _ if add_growth(run, &at, fullest, &mut explanation)? => {}
+        _ if add_growth(run, topic, fullest, majority.choice, &mut explanation)? => {}
         (Choice::KeyHash, None) => {
             let hashed = match are_all {
                 true => tr!("Their keys hash to that partition.").to_owned(),
@@ -196,26 +200,34 @@ fn middle_offset(state: &PartitionSnapshot) -> u64 {
     state.log_start_offset.midpoint(state.log_end_offset)
 }
 
-/// Explains a partition that got most of its records while it was the only one, and returns whether that is so.
+/// Explains a partition that has only its share of the topic's former partitions, and returns whether that is so.
 ///
-/// Returns `None` if the records came later, but possibly from a producer that knew no other partition.
+/// Returns `None` if the growth may have had a part, but the run does not prove it.
 fn add_growth(
     run: &RunFacts<'_>,
-    at: &TopicPartition,
+    topic: &TopicSnapshot,
     state: &PartitionSnapshot,
+    choice: Choice,
     explanation: &mut Explanation,
 ) -> Option<bool> {
-    let grown = latest!(run, EventKind::PartitionsCreated { topic, .. } if *topic == at.topic);
+    let grown = latest!(run, EventKind::PartitionsCreated { topic: name, .. } if *name == topic.name);
     let Some((event, EventKind::PartitionsCreated { before, after, .. })) = grown.map(|event| (event, &event.kind))
     else {
         return Some(false);
     };
-    // Records that had several partitions to go to are in this one for another reason.
-    if *before > 1 {
-        return Some(false);
+    let at = TopicPartition { topic: Rc::clone(&topic.name), partition: state.partition };
+    let was_usual = !is_outlier(topic, state, u64::from(*before));
+
+    // Later records may come from a producer that knew only the former partitions.
+    if run.appended(&at, middle_offset(state))? > event.moment {
+        let are_new_unused = topic.partitions.iter().skip(*before as usize).all(|new| new.log_end_offset == 0);
+        let may_be_stale = *before == 1 || (was_usual && are_new_unused);
+        return if may_be_stale { None } else { Some(false) };
     }
-    if run.appended(at, middle_offset(state))? > event.moment {
-        return None;
+
+    // The partition was too full before, for another reason. Keys that hashed there then may no longer do so.
+    if !was_usual {
+        return if choice == Choice::KeyHash { None } else { Some(false) };
     }
     let growth = tr!("The partition count went from {before} to {after}.");
     explanation.because_both(&growth, tr!("Stored records never change partition."));

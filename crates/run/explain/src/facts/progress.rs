@@ -219,7 +219,10 @@ pub(super) fn healthy(run: &RunFacts<'_>) -> Explanation {
         ConsumerState::Leaving => own.unprocessed_count() > 0,
         _ => false,
     };
-    if has_unread || has_unsent || run.snapshot.consumers.iter().any(is_changing) || !troubles(run).is_empty() {
+    let is_drawn = |own: &&ConsumerSnapshot| own.group().is_none_or(|group| run.scope.draws(&RunEntity::Group(group.clone())));
+    let has_changes = run.snapshot.consumers.iter().filter(is_drawn).any(is_changing);
+    if has_unread || has_unsent || has_changes || !troubles(run).is_empty() {
+        explanation.is_provisional = true;
         return explanation;
     }
 

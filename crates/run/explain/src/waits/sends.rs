@@ -176,11 +176,7 @@ fn add_error(
             if name == "TimeoutException" || error.error.starts_with("NOT_ENOUGH_REPLICAS") {
                 add_obstacle(then, &state.name, found, explanation);
             }
-            // A broker with old metadata also answers that it does not know a topic which exists.
-            let exists = only_topic(state).is_some_and(|topic| run.partitions().any(|(own, _)| own.topic == *topic));
-            if let Some((config, owner)) = config_of(root, state)
-                && !(exists && config == "auto.create.topics.enable")
-            {
+            if let Some((config, owner)) = config_of(run, root, state) {
                 explanation.decided_by(config, owner);
             }
         }
@@ -269,7 +265,11 @@ fn add_size_limit(
 }
 
 /// The config behind an error, and its owner.
-fn config_of(error: &KafkaError, state: &ProducerSnapshot) -> Option<(&'static str, Option<RunEntity>)> {
+fn config_of(
+    run: &RunFacts<'_>,
+    error: &KafkaError,
+    state: &ProducerSnapshot,
+) -> Option<(&'static str, Option<RunEntity>)> {
     let producer = Some(RunEntity::producer(&state.name));
     let topic = only_topic(state).cloned().map(RunEntity::Topic);
     // Java reports a missing topic as the cause of a timeout.
@@ -277,6 +277,10 @@ fn config_of(error: &KafkaError, state: &ProducerSnapshot) -> Option<(&'static s
     Some(match code.as_str() {
         "NOT_ENOUGH_REPLICAS" | "NOT_ENOUGH_REPLICAS_AFTER_APPEND" => ("min.insync.replicas", topic),
         "UNKNOWN_TOPIC_OR_PARTITION" | "UNKNOWN_TOPIC_OR_PART" | "_UNKNOWN_TOPIC" => {
+            // A broker with old metadata also answers that it does not know a topic which exists.
+            if only_topic(state).is_some_and(|topic| run.snapshot.topic(topic).is_some()) {
+                return None;
+            }
             ("auto.create.topics.enable", None)
         }
         "MESSAGE_TOO_LARGE" | "MSG_SIZE_TOO_LARGE" => ("max.message.bytes", topic),
