@@ -104,7 +104,8 @@ impl Viewport {
         self.adopt_layers(&mut subject);
         // Beats depend on the focus, the labels, the layers, the colors of keys, the faults and the language.
         let Subject { focus, labels, layers, options, earlier_keys, faults, language, .. } = &self.options.subject;
-        if (&subject.focus, &subject.labels, &subject.layers, &subject.options) == (focus, labels, layers, options)
+        if subject.icons == self.options.subject.icons
+            && (&subject.focus, &subject.labels, &subject.layers, &subject.options) == (focus, labels, layers, options)
             && subject.earlier_keys == *earlier_keys
             && subject.faults == *faults
             && subject.language == *language

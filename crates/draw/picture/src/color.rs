@@ -25,7 +25,9 @@ pub enum Tone {
     Wire,
     /// The background of the picture, and text on a solid fill.
     Panel,
-    /// Selection, and the last stable offset.
+    /// The warm gray that lanes are washed with.
+    Lane,
+    /// What this moment is about, and the selection.
     Accent,
     /// Committed, stable.
     Good,
@@ -60,6 +62,24 @@ pub enum Shade {
     Solid,
     /// Readable on the panel and on washes and tints.
     Text,
+    /// The top of a record's tile.
+    Face,
+    /// The raised edge of a tile, and its outline.
+    Edge,
+    /// Text on a face.
+    OnFace,
+    /// A key's glyph on a face.
+    Glyph,
+    /// A tile that steps back, and the stripes of an open one.
+    Pale,
+    /// Text on a pale tile.
+    OnPale,
+}
+
+impl Shade {
+    /// The shades of a record's tile, which only the colors of keys and [`Tone::Dim`] are drawn in.
+    pub const OF_TILES: [Shade; 6] =
+        [Shade::Face, Shade::Edge, Shade::OnFace, Shade::Glyph, Shade::Pale, Shade::OnPale];
 }
 
 /// A tone in a shade.
@@ -73,7 +93,7 @@ impl From<Tone> for Color {
 }
 
 /// Token, light value and dark value, in the order of [`Tone`].
-const TOKENS: [(&str, u32, u32); 31] = [
+const TOKENS: [(&str, u32, u32); 32] = [
     ("ink", 0x17191c, 0xe9ebec),
     ("ink-2", 0x4f565e, 0xa9b1b9),
     ("ink-3", 0x646b74, 0x8b949d),
@@ -105,6 +125,7 @@ const TOKENS: [(&str, u32, u32); 31] = [
     ("m6", 0x820a3c, 0xb52a5c),
     ("m7", 0x1d232a, 0x5f6873),
     ("on-member", 0xffffff, 0xffffff),
+    ("lane", 0x6b561a, 0xc4dcf0),
 ];
 const FIRST_HUE: usize = 6;
 const FIRST_SERIES: usize = 10;
@@ -143,6 +164,7 @@ impl Tone {
             Tone::Series(number) => FIRST_SERIES + usize::from(number % 12),
             Tone::Member(number) => FIRST_MEMBER + usize::from(number % 8),
             Tone::OnMember => FIRST_MEMBER + 8,
+            Tone::Lane => FIRST_MEMBER + 9,
         }
     }
 
@@ -160,7 +182,7 @@ impl Color {
     }
 
     /// The background of a lane.
-    pub const LANE: Color = Color(Tone::Ink, Shade::Trace);
+    pub const LANE: Color = Color(Tone::Lane, Shade::Wash);
 
     /// Whether it starts from the vivid tone, and how many percent of it are mixed with which other tone.
     fn recipe(self) -> (bool, u8, Tone) {
@@ -173,14 +195,47 @@ impl Color {
             Shade::Strong => (has_hue, 52, Tone::Panel),
             Shade::Vivid => (has_hue, 100, Tone::Panel),
             Shade::Text if has_hue => (false, TEXT_PERCENT, Tone::Ink),
-            Shade::Solid | Shade::Text => (false, 100, Tone::Panel),
+            _ => (false, 100, Tone::Panel),
         }
+    }
+
+    /// The lightness and the chroma in OKLCH of a tile's shade. All tiles have the same, so that no key stands out.
+    fn of_tile(self, theme: Theme) -> Option<(f32, f32)> {
+        // Yellow looks muddy at the lightness of the other hues, and brown and gray need less chroma.
+        let (lift, colorfulness) = match self.0 {
+            Tone::Series(hue) if hue % 12 == 5 => (0.05, 1.0),
+            Tone::Series(hue) if hue % 12 == 7 => (0.0, 0.5),
+            Tone::Series(hue) if hue % 12 == 11 => (0.0, 0.3),
+            Tone::Series(_) => (0.0, 1.0),
+            _ => (0.0, 0.0),
+        };
+        let [light, dark] = match self.1 {
+            Shade::Face => [(0.84 + lift, 0.105 + lift / 2.0), (0.79 + lift, 0.115)],
+            Shade::Edge => [(0.69 + lift, 0.145), (0.6 + lift, 0.125)],
+            Shade::OnFace => [(0.29, 0.085); 2],
+            Shade::Glyph => [(0.44, 0.15); 2],
+            Shade::Pale => [(0.91, 0.052), (0.37, 0.055)],
+            Shade::OnPale => [(0.44, 0.12), (0.86, 0.08)],
+            _ => return None,
+        };
+        let (lightness, chroma) = if theme == Theme::Light { light } else { dark };
+        Some((lightness, chroma * colorfulness))
     }
 
     /// As CSS that follows the page's theme and a host's `--logarium-*` properties.
     pub fn css(self) -> String {
         let (is_vivid, percent, other) = self.recipe();
         let mut color = format!("var(--{})", TOKENS[self.0.index()].0);
+        if let Some((light, dark)) = self.of_tile(Theme::Light).zip(self.of_tile(Theme::Dark)) {
+            let [light, dark] = [light, dark].map(|(lightness, chroma)| {
+                format!(
+                    "oklch(from {color} {}% {}% h)",
+                    (lightness * 100.0).round() as u8,
+                    (chroma * 250.0).round() as u8
+                )
+            });
+            return format!("light-dark({light}, {dark})");
+        }
         if is_vivid {
             color = format!("oklch(from {color} {} calc(c * {}) h)", VIVID.0, VIVID.1);
         }
@@ -203,8 +258,12 @@ impl Color {
     }
 
     fn rgb(self, theme: Theme) -> [f32; 3] {
+        let token = self.0.rgb(theme);
+        if let Some((lightness, chroma)) = self.of_tile(theme) {
+            return with_same_hue(token, lightness, &|_| chroma).map(|value| value.min(1.0));
+        }
         let (is_vivid, percent, other) = self.recipe();
-        let own = if is_vivid { vivid(self.0.rgb(theme)) } else { self.0.rgb(theme) };
+        let own = if is_vivid { with_same_hue(token, VIVID.0, &|chroma| chroma * VIVID.1) } else { token };
         let other = other.rgb(theme);
         let share = f32::from(percent) / 100.0;
         [0, 1, 2].map(|channel| (own[channel] * share + other[channel] * (1.0 - share)).clamp(0.0, 1.0))
@@ -219,15 +278,17 @@ fn linear(value: f32) -> f32 {
     if value <= 0.04045 { value / 12.92 } else { ((value + 0.055) / 1.055).powf(2.4) }
 }
 
-/// The same hue at the vivid lightness and chroma, by way of Oklab.
-fn vivid(rgb: [f32; 3]) -> [f32; 3] {
+/// The same hue at another lightness, by way of Oklab. `chroma` makes the new chroma from the present one.
+fn with_same_hue(rgb: [f32; 3], lightness: f32, chroma: &dyn Fn(f32) -> f32) -> [f32; 3] {
     let times = |matrix: [[f32; 3]; 3], vector: [f32; 3]| matrix.map(|row| dot(row, vector));
     let to_cones = [[0.41222, 0.53633, 0.05145], [0.2119, 0.6807, 0.1074], [0.0883, 0.28172, 0.62998]];
     let cones = times(to_cones, rgb.map(linear)).map(f32::cbrt);
     let a = dot([1.978, -2.42859, 0.45059], cones);
     let b = dot([0.0259, 0.78277, -0.80868], cones);
     let from_lab = [[1.0, 0.39634, 0.2158], [1.0, -0.10556, -0.06385], [1.0, -0.08948, -1.29149]];
-    let cones = times(from_lab, [VIVID.0, a * VIVID.1, b * VIVID.1]).map(|cone| cone.powi(3));
+    let present = (a * a + b * b).sqrt().max(f32::EPSILON);
+    let factor = chroma(present) / present;
+    let cones = times(from_lab, [lightness, a * factor, b * factor]).map(|cone| cone.powi(3));
     let to_rgb = [[4.07674, -3.30771, 0.23097], [-1.26844, 2.60976, -0.34132], [-0.0042, -0.70342, 1.70761]];
     let gamma = |value: f32| if value <= 0.003_130_8 { value * 12.92 } else { 1.055 * value.powf(1.0 / 2.4) - 0.055 };
     times(to_rgb, cones).map(|value| gamma(value.max(0.0)))
@@ -242,6 +303,18 @@ mod tests {
         let css = include_str!("../../../../web/styles/tokens.css");
         for (name, light, dark) in TOKENS {
             assert!(css.contains(&format!("--{name}: light-dark(#{light:06x}, #{dark:06x});")), "{name}");
+        }
+    }
+
+    #[test]
+    fn text_is_readable_on_every_tile() {
+        let tones = (0..12).map(Tone::Series).chain([Tone::Dim]);
+        for (tone, theme) in tones.flat_map(|tone| [(tone, Theme::Light), (tone, Theme::Dark)]) {
+            let contrast = |ink: Shade, fill: Color| tone.shade(ink).contrast(fill, theme);
+            assert!(contrast(Shade::OnFace, tone.shade(Shade::Face)) >= 4.5, "{tone:?} {theme:?}");
+            assert!(contrast(Shade::Glyph, tone.shade(Shade::Face)) >= 3.0, "{tone:?} {theme:?}");
+            assert!(contrast(Shade::OnPale, tone.shade(Shade::Pale)) >= 4.5, "{tone:?} {theme:?}");
+            assert!(contrast(Shade::OnPale, Tone::Panel.into()) >= 4.5, "{tone:?} {theme:?}");
         }
     }
 

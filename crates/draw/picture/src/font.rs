@@ -1,6 +1,7 @@
 //! Measures, shortens and wraps text in the fonts that the site ships.
 
 pub(crate) mod lines;
+pub mod size;
 mod widths;
 
 use lines::{LongWord, break_lines};

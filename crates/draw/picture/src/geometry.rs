@@ -121,6 +121,12 @@ impl Area {
         Area::around(self.center(), (self.width - 2.0 * x).max(0.0), (self.height - 2.0 * y).max(0.0))
     }
 
+    /// Moved right by `x` and down by `y`.
+    #[must_use]
+    pub fn moved(self, x: f32, y: f32) -> Area {
+        Area { x: self.x + x, y: self.y + y, ..self }
+    }
+
     /// The top `height` pixels, and what is left below a gap.
     pub fn split_top(self, height: f32, gap: f32) -> (Area, Area) {
         let rest = Area::new(self.x, self.y + height + gap, self.width, self.height - height - gap);

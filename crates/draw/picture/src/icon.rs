@@ -3,7 +3,7 @@
 /// A pictogram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Icon {
-    /// The sign of a key, so that color is not its only cue: one of six, modulo.
+    /// The sign of a key, so that color is not its only cue: one of seven, modulo.
     Key(u8),
     /// A coordinator.
     Crown,
@@ -39,15 +39,24 @@ pub enum Icon {
     Info,
     /// Two opposite arrows: another run.
     Swap,
+    /// The partitioner.
+    Hash,
+    /// A dash: fenced.
+    Ban,
+    /// A filled crown: the leader of a partition.
+    Leader,
+    /// A client's face, as a path in a 24 by 24 box.
+    Face(&'static str),
 }
 
-const KEY_SIGNS: [&str; 6] = [
+const KEY_SIGNS: [&str; 7] = [
     "M2 8a6 6 0 1 0 12 0a6 6 0 1 0-12 0",
     "M2.5 2.5h11v11h-11z",
     "M8 1.5l7 12.5h-14z",
     "M8 .5l2.2 4.9 5.3.6-4 3.6 1.1 5.3-4.6-2.7-4.6 2.7 1.1-5.3-4-3.6 5.3-.6z",
     "M1 8a7 7 0 1 0 14 0a7 7 0 1 0-14 0M4.5 8a3.5 3.5 0 1 1 7 0a3.5 3.5 0 1 1-7 0",
     "M5.5 1.5h5v4h4v5h-4v4h-5v-4h-4v-5h4z",
+    "M1 2h14l-7 12.5z",
 ];
 
 impl Icon {
@@ -55,7 +64,10 @@ impl Icon {
     pub fn path(self) -> &'static str {
         match self {
             Icon::Key(sign) => KEY_SIGNS[usize::from(sign) % KEY_SIGNS.len()],
-            Icon::Crown => "M2 4.5l3.5 3 2.5-4.5 2.5 4.5 3.5-3-1 8.5h-10z",
+            Icon::Face(path) => path,
+            Icon::Hash => "M6.7 2.7l-1.4 10.6M10.7 2.7l-1.4 10.6M3.3 6h10M2.7 10h10",
+            Icon::Ban => "M4 8h8",
+            Icon::Crown | Icon::Leader => "M2 4.5l3.5 3 2.5-4.5 2.5 4.5 3.5-3-1 8.5h-10z",
             Icon::Check => "M2.5 8.5l3.5 3.5 7.5-8",
             Icon::Cross => "M3 3l10 10M13 3l-10 10",
             Icon::Arrow => "M2 8h12M9.5 3.5l4.5 4.5-4.5 4.5",
@@ -77,6 +89,11 @@ impl Icon {
 
     /// Whether the path is filled rather than stroked.
     pub fn is_filled(self) -> bool {
-        matches!(self, Icon::Key(_) | Icon::Heart)
+        matches!(self, Icon::Key(_) | Icon::Heart | Icon::Leader)
+    }
+
+    /// The width of the box that its path is drawn in.
+    pub fn grid(self) -> f32 {
+        if matches!(self, Icon::Face(_)) { 24.0 } else { 16.0 }
     }
 }

@@ -78,28 +78,8 @@ pub struct Motion {
     pub awaits: Option<String>,
     /// It never travels. It fades out where it was, and then fades in where it is.
     pub is_anchored: bool,
-    /// Set if it shrinks to a dot on its route.
-    pub token: Option<Token>,
-}
-
-/// The dot that stands for an item on a route that leads between texts. Such an item takes its route only when it
-/// enters, leaves or gets another parent. Otherwise it slides straight to its place.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Token {
-    pub tone: Tone,
-    /// How far from [`Motion::from`] the route is wide enough for the whole item.
-    pub open_length: f32,
-    /// The points that it passes on its way to another parent, before that version's [`Motion::via`].
-    pub way_out: Vec<Point>,
-    /// It has reached the end of its journey. If another run has it under another parent, it slides straight there.
-    pub is_final: bool,
-}
-
-impl Token {
-    /// A dot from the start of the route on.
-    pub fn new(tone: Tone) -> Token {
-        Token { tone, open_length: 0.0, way_out: Vec::new(), is_final: false }
-    }
+    /// It is seen only on its way here, like a copy that a consumer takes in.
+    pub is_absorbed: bool,
 }
 
 impl Item {
@@ -264,11 +244,11 @@ impl Item {
         self
     }
 
-    /// See [`Motion::token`].
+    /// See [`Motion::is_absorbed`].
     #[must_use]
-    pub fn travels_as(mut self, token: Token) -> Item {
-        self.motion.token = Some(token);
-        self
+    pub fn absorbed(mut self) -> Item {
+        self.motion.is_absorbed = true;
+        self.opacity(0.0)
     }
 
     /// See [`Motion::counts`].
@@ -294,9 +274,9 @@ impl Item {
         anchor.unwrap_or_default().offset(self.shift.x, self.shift.y)
     }
 
-    /// Its body where it is now, if that is a rectangle.
+    /// Its body where it is now, if that is a rectangle or fills one.
     pub fn body(&self) -> Option<Area> {
-        let Shape::Rect(area, _) = self.parts.first()?.shape else { return None };
+        let (Shape::Rect(area, _) | Shape::Outline(area, _)) = self.parts.first()?.shape else { return None };
         Some(Area { x: area.x + self.shift.x, y: area.y + self.shift.y, ..area })
     }
 
@@ -332,15 +312,14 @@ impl Item {
         let shift = |at: &mut Point| *at = at.offset(x, y);
         for part in &mut self.parts {
             match &mut part.shape {
-                Shape::Rect(area, _) | Shape::Hatch(area, _) => (area.x, area.y) = (area.x + x, area.y + y),
+                Shape::Rect(area, _) | Shape::Hatch(area, _) | Shape::Outline(area, _) => *area = area.moved(x, y),
                 Shape::Circle(at, _) | Shape::Diamond(at, _) | Shape::Icon(_, at, _) => shift(at),
                 Shape::Line(points, _) => points.iter_mut().for_each(shift),
                 Shape::Text(text) => shift(&mut text.at),
             }
         }
-        let Motion { from, via, exit, token, .. } = &mut self.motion;
-        let way_out = token.iter_mut().flat_map(|token| &mut token.way_out);
-        from.iter_mut().chain(via).chain(exit).chain(way_out).for_each(shift);
+        let Motion { from, via, exit, .. } = &mut self.motion;
+        from.iter_mut().chain(via).chain(exit).for_each(shift);
         self
     }
 

@@ -24,11 +24,11 @@ impl KeyStyle {
     /// A record without a key.
     pub const KEYLESS: KeyStyle = KeyStyle { tone: Tone::Dim, sign: None };
 
-    /// The style of the key at this place in a run's list of keys. The first 72 all differ.
+    /// The style of the key at this place in a run's list of keys. The first 84 all differ.
     pub fn nth(index: usize) -> KeyStyle {
         // Neighbors differ most, and the red that means "rejected" comes late.
-        const ORDER: [u8; 12] = [8, 1, 2, 0, 3, 6, 5, 10, 7, 9, 4, 11];
-        KeyStyle { tone: Tone::Series(ORDER[index % 12]), sign: Some(Icon::Key(((index + index / 12) % 6) as u8)) }
+        const ORDER: [u8; 12] = [8, 1, 2, 0, 3, 5, 6, 10, 9, 7, 4, 11];
+        KeyStyle { tone: Tone::Series(ORDER[index % 12]), sign: Some(Icon::Key((index % 7) as u8)) }
     }
 }
 

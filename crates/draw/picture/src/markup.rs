@@ -5,7 +5,7 @@ use std::fmt::Write;
 use crate::color::{Color, Tone};
 use crate::geometry::{Area, Point, point};
 use crate::item::Item;
-use crate::part::{Align, Dash, Part, Shape, Span, Text};
+use crate::part::{Align, Dash, Outline, Part, Shape, Span, Text};
 
 /// The largest radius of a line's corners.
 const CORNER: f32 = 12.0;
@@ -82,10 +82,12 @@ pub fn element(part: &Part) -> Element {
         }
         Shape::Circle(at, radius) => ("circle", numbers(&[("cx", at.x), ("cy", at.y), ("r", radius.max(0.0))])),
         Shape::Hatch(area, radius) => ("path", vec![("d", hatch(*area, *radius))]),
+        Shape::Outline(area, outline) => ("path", vec![("d", outline_path(*area, *outline))]),
         Shape::Diamond(at, radius) => ("path", vec![("d", diamond(*at, *radius))]),
         Shape::Line(points, has_head) => ("path", vec![("d", line(points, *has_head))]),
         Shape::Icon(icon, at, size) => {
-            let place = format!("translate({})scale({})", pair(at.offset(-size / 2.0, -size / 2.0)), size / 16.0);
+            let corner = pair(at.offset(-size / 2.0, -size / 2.0));
+            let place = format!("translate({corner})scale({})", size / icon.grid());
             ("path", vec![("d", icon.path().to_owned()), ("transform", place)])
         }
     };
@@ -161,12 +163,33 @@ fn hatch(area: Area, radius: f32) -> String {
 
 fn diamond(at: Point, radius: f32) -> String {
     let corners = [at.offset(0.0, -radius), at.offset(radius, 0.0), at.offset(0.0, radius), at.offset(-radius, 0.0)];
+    polygon(&corners, radius * 0.2)
+}
+
+fn outline_path(area: Area, outline: Outline) -> String {
+    let [top_left, top_right] = [0.0, 1.0].map(|x| area.at(x, 0.0));
+    let [bottom_left, bottom_right] = [0.0, 1.0].map(|x| area.at(x, 1.0));
+    match outline {
+        Outline::Signpost => {
+            let tip = -area.height * 0.36;
+            let corners =
+                [top_left, top_right.offset(tip, 0.0), area.at(1.0, 0.5), bottom_right.offset(tip, 0.0), bottom_left];
+            polygon(&corners, area.height * 0.16)
+        }
+        Outline::Flag => polygon(&[top_left, top_right, bottom_right, area.at(0.5, 0.82), bottom_left], 2.0),
+    }
+}
+
+/// A closed path, which begins to turn `rounding` before each corner.
+fn polygon(corners: &[Point], rounding: f32) -> String {
     let mut path = String::new();
     for (index, corner) in corners.iter().enumerate() {
-        let before = corner.toward(corners[(index + 3) % 4], 0.14);
-        let after = corner.toward(corners[(index + 1) % 4], 0.14);
-        let _ =
-            write!(path, "{}{}Q{} {}", if index == 0 { 'M' } else { 'L' }, pair(before), pair(*corner), pair(after));
+        let near = |step: usize| {
+            let other = corners[(index + step) % corners.len()];
+            pair(corner.toward(other, rounding / corner.distance(other).max(0.01)))
+        };
+        let start = if index == 0 { 'M' } else { 'L' };
+        let _ = write!(path, "{start}{}Q{} {}", near(corners.len() - 1), pair(*corner), near(1));
     }
     path + "Z"
 }

@@ -25,6 +25,8 @@ pub enum Shape {
     Rect(Area, f32),
     /// Diagonal stripes over a rectangle with this corner radius.
     Hatch(Area, f32),
+    /// An outline that is stretched to fill a rectangle.
+    Outline(Area, Outline),
     /// A center and a radius.
     Circle(Point, f32),
     /// A transaction marker: a center and half its width.
@@ -35,6 +37,15 @@ pub enum Shape {
     Icon(Icon, Point, f32),
     /// One line of text.
     Text(Text),
+}
+
+/// The form of a [`Shape::Outline`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outline {
+    /// It points to the right.
+    Signpost,
+    /// It hangs down, with a notch at the bottom.
+    Flag,
 }
 
 /// How an edge is drawn.
@@ -155,6 +166,12 @@ impl Text {
         self.styled(|span| span.color = tone.shade(Shade::Text))
     }
 
+    /// In exactly this color.
+    #[must_use]
+    pub fn color(self, color: Color) -> Text {
+        self.styled(|span| span.color = color)
+    }
+
     /// As secondary text.
     #[must_use]
     pub fn dim(self) -> Text {
@@ -227,6 +244,11 @@ impl Part {
         Part::new(Shape::Rect(area, radius))
     }
 
+    /// A signpost or a flag, not painted yet.
+    pub fn outline(area: Area, outline: Outline) -> Part {
+        Part::new(Shape::Outline(area, outline))
+    }
+
     /// A circle, not painted yet.
     pub fn circle(center: Point, radius: f32) -> Part {
         Part::new(Shape::Circle(center, radius))
@@ -285,7 +307,7 @@ impl Part {
     /// The rectangle around its geometry.
     pub fn bounds(&self) -> Area {
         match &self.shape {
-            Shape::Rect(area, _) | Shape::Hatch(area, _) => *area,
+            Shape::Rect(area, _) | Shape::Hatch(area, _) | Shape::Outline(area, _) => *area,
             Shape::Circle(center, radius) | Shape::Diamond(center, radius) => {
                 Area::around(*center, radius * 2.0, radius * 2.0)
             }

@@ -18,8 +18,7 @@ pub fn scaled_to(mut picture: Picture, size: Size) -> Picture {
     picture.size = size;
     picture.controls.iter_mut().for_each(|control| control.area = scaled(control.area));
     for motion in picture.items.iter_mut().map(|item| &mut Rc::make_mut(item).motion) {
-        let way_out = motion.token.iter_mut().flat_map(|token| &mut token.way_out);
-        let route = motion.from.iter_mut().chain(&mut motion.via).chain(&mut motion.exit).chain(way_out);
+        let route = motion.from.iter_mut().chain(&mut motion.via).chain(&mut motion.exit);
         route.for_each(|at| *at = moved(*at));
     }
     for shift in picture.items.iter_mut().map(|item| &mut Rc::make_mut(item).shift) {
@@ -33,6 +32,7 @@ pub fn scaled_to(mut picture: Picture, size: Size) -> Picture {
                 *area = scaled(*area);
                 *radius *= factor;
             }
+            Shape::Outline(area, _) => *area = scaled(*area),
             Shape::Circle(at, size) | Shape::Diamond(at, size) | Shape::Icon(_, at, size) => {
                 *at = moved(*at);
                 *size *= factor;

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::geometry::{Point, along, mix};
-use crate::item::{Item, Token};
+use crate::item::Item;
 use crate::picture::Picture;
 pub use controls::carry_controls;
 use schedule::Schedule;
@@ -19,8 +19,6 @@ pub const ARRIVAL: f32 = 0.8;
 const FADE: f32 = 0.2;
 /// An item that moves less than this stays in its place.
 const STILL: f32 = 0.25;
-/// The distance over which an item shrinks to its token, and over which it grows again.
-const FOLDING: f32 = 16.0;
 
 /// Starts and ends gently.
 pub fn ease(share: f32) -> f32 {
@@ -187,16 +185,6 @@ fn has_moved(old: &Item, new: &Item) -> bool {
     old.position().distance(new.position()) >= STILL
 }
 
-/// Places an item `eased` of the way along a route. Its token takes its place after `open_length`.
-fn on_route(mut item: Item, route: &[Point], eased: f32, token: Option<(&Token, f32)>) -> Rc<Item> {
-    if let Some((token, open_length)) = token {
-        let length: f32 = route.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
-        let from_ends = (length * eased - open_length).min(length * (1.0 - eased));
-        morph::fold(&mut item, token.tone, (from_ends / FOLDING).clamp(0.0, 1.0));
-    }
-    placed(item, along(route, eased))
-}
-
 fn enter(item: &Rc<Item>, share: f32) -> Option<Rc<Item>> {
     let motion = &item.motion;
     match motion.from {
@@ -204,8 +192,11 @@ fn enter(item: &Rc<Item>, share: f32) -> Option<Rc<Item>> {
         Some(_) if item.is_moving => faded(item, share / FADE),
         Some(origin) => {
             let route = [&[origin], &motion.via[..], &[item.position()]].concat();
-            let token = motion.token.as_ref().map(|token| (token, token.open_length));
-            faded(&on_route(Item::clone(item), &route, ease(share), token), share / FADE * 2.0)
+            let mut traveling = Item::clone(item);
+            if motion.is_absorbed {
+                traveling.opacity = ((1.0 - share) / FADE).min(1.0);
+            }
+            faded(&placed(traveling, along(&route, ease(share))), share / FADE * 2.0)
         }
         // A cause stays flagged as moving: the text that it replaces may still be fading out.
         None if motion.is_cause => faded(item, (share / FADE).min(0.999)),
@@ -223,18 +214,17 @@ fn leave(item: &Rc<Item>, share: f32, end: f32) -> Option<Rc<Item>> {
         return faded(item, (end - share) / FADE);
     }
     let route = [&[item.position()], &item.motion.exit[..]].concat();
-    let token = item.motion.token.as_ref().map(|token| (token, 0.0));
-    faded(&on_route(Item::clone(item), &route, ease(share), token), (1.0 - share) / FADE * 2.0)
+    faded(&placed(Item::clone(item), along(&route, ease(share))), (1.0 - share) / FADE * 2.0)
 }
 
 /// Whether the route of an item's new version is one that the item has behind it.
 fn has_arrived(old: &Item, new: &Item) -> bool {
-    let has_same_parent = old.parent == new.parent;
-    if new.motion.token.is_some() {
-        return has_same_parent || old.motion.token.as_ref().is_some_and(|token| token.is_final);
+    // What was delivered to one parent slides straight to another, as when another run stores it elsewhere.
+    if old.parent != new.parent {
+        return old.parent.is_some() && new.parent.is_some() && new.motion.from.is_some();
     }
     let was_delivered = old.motion.from.is_some() && !old.motion.via.is_empty();
-    was_delivered && has_same_parent && (old.parent.is_some() || old.motion.via == new.motion.via)
+    was_delivered && (old.parent.is_some() || old.motion.via == new.motion.via)
 }
 
 fn travel(old: &Rc<Item>, new: &Rc<Item>, schedule: &Schedule, share: f32) -> Rc<Item> {
@@ -256,19 +246,17 @@ fn travel(old: &Rc<Item>, new: &Rc<Item>, schedule: &Schedule, share: f32) -> Rc
 
     // An item that was caught on its route, or has taken it before, must not go back to the route's beginning.
     let ends = [old.position(), new.position()];
-    let token = new.motion.token.as_ref();
     if old.is_moving || new.is_moving || has_arrived(old, new) {
-        return on_route(item, &ends, eased, None);
+        return placed(item, along(&ends, eased));
     }
-    let way_out = old.motion.token.as_ref().map_or(&[][..], |token| &token.way_out);
-    let route = [&ends[..1], way_out, &new.motion.via, &ends[1..]].concat();
-    on_route(item, &route, eased, token.map(|token| (token, 0.0)))
+    let route = [&ends[..1], &new.motion.via, &ends[1..]].concat();
+    placed(item, along(&route, eased))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Action, Area, Control, ControlKind, Part, Size, Tone, point, text};
+    use crate::{Action, Area, Control, ControlKind, Part, Size, point, text};
 
     fn picture(items: Vec<Item>) -> Picture {
         let mut picture = Picture::new(Size::new(400.0, 300.0));
@@ -309,14 +297,13 @@ mod tests {
     }
 
     #[test]
-    fn a_token_takes_its_route_to_another_parent_and_slides_within_one() {
-        let on_route = |x, parent| chip(x, 50.0, "x").via([point(150.0, 150.0)]).inside(parent);
-        let in_parent = |x, parent| picture(vec![on_route(x, parent).travels_as(Token::new(Tone::Ink))]);
-        let delivered = tween(&in_parent(50.0, "wire"), &in_parent(250.0, "log"), 0.5);
-        assert_eq!(delivered.items[0].body(), Some(Area::around(point(150.0, 150.0), 10.0, 10.0)));
-        assert_eq!(delivered.items[0].parts[1].opacity, 0.0);
-        let scrolled = tween(&in_parent(50.0, "log"), &in_parent(250.0, "log"), 0.5);
-        assert_eq!(scrolled.items[0].body(), Some(Area::around(point(150.0, 50.0), 40.0, 20.0)));
+    fn a_record_takes_its_route_into_a_log_and_slides_straight_to_another() {
+        let routed = |x| chip(x, 50.0, "x").enters_from(point(0.0, 50.0)).via([point(150.0, 150.0)]);
+        let stored = |x, log| picture(vec![routed(x).inside(log)]);
+        let halfway = |from: &Picture, to: &Picture| tween(from, to, 0.5).items[0].position();
+        assert_eq!(halfway(&picture(vec![chip(50.0, 50.0, "x")]), &stored(250.0, "log")), point(150.0, 150.0));
+        assert_eq!(halfway(&stored(50.0, "log"), &stored(250.0, "log")), point(150.0, 50.0));
+        assert_eq!(halfway(&stored(50.0, "log"), &stored(250.0, "other")), point(150.0, 50.0));
     }
 
     #[test]

@@ -91,6 +91,9 @@ pub struct Act {
     /// Labels to show instead of client names, by client name.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
+    /// Icons to show instead of the letters of clients, by client name.
+    #[serde(default)]
+    pub icons: BTreeMap<String, String>,
     /// Makes the act optional. It is offered under "Go deeper".
     #[serde(default)]
     pub deeper: bool,

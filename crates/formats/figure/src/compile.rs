@@ -94,7 +94,9 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         ..Compiled::default()
     };
     for client in story.producers.iter().chain(&story.consumers) {
-        compiled.labels.extend(client.options.of_client().label.map(|label| (client.name.clone(), label.to_owned())));
+        let options = client.options.of_client();
+        compiled.labels.extend(options.label.map(|label| (client.name.clone(), label.to_owned())));
+        compiled.icons.extend(options.icon.map(|icon| (client.name.clone(), icon.to_owned())));
     }
     for broker in &story.brokers {
         compiled.labels.extend(broker.options.of_broker().label.map(|label| (broker.name.clone(), label.to_owned())));

@@ -36,7 +36,6 @@ pub struct Figure {
     focus: Option<String>,
     leads: Vec<String>,
     is_key_map: bool,
-    marks_offsets: bool,
     has_panels: bool,
     sketch: Option<WrittenSketch>,
     warnings: Vec<Diagnostic>,
@@ -123,7 +122,6 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         figure.focus = sides[0].options.of_figure().focus.map(|value| value.text.clone());
         let lead = sides[0].options.of_figure().lead.map(str::to_owned);
         figure.leads.extend(lead.filter(|lead| !figure.leads.contains(lead)));
-        figure.marks_offsets |= sides[0].consumers.iter().any(|it| it.options.of_consumer().rests());
         figure.has_panels |= !compile::panels(&sides[0]).is_empty();
         figure.is_key_map &= keys::suffices(&sides);
         if figure.view == "keys" {
@@ -207,7 +205,7 @@ impl Figure {
         let words = words::of(&self.prose, step);
         let variants = || Variants { names: words.sides.clone(), ..self.variants.clone() };
         let titles = crate::variants::Titles(self.variants.versus.as_ref().map(|_| variants().into()));
-        Words { marks_offsets: self.marks_offsets, titles, ..words }
+        Words { titles, ..words }
     }
 
     /// Whether the figure shows a panel, such as the terminal.

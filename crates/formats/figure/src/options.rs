@@ -195,6 +195,7 @@ pub fn read(name: &str, picked: Picked<'_>, tables: &[Table], owner: &str) -> Re
         Kind::Pixels(..) | Kind::Language if picked.term.values.len() > 1 => {
             return Err(place.problem(format!("A figure can have only one {name}."), "Remove the other values."));
         }
+        Kind::Icon => value.text = choose(&value.text, &Vec::from_iter(parts::icon_names())).map_err(wrong)?,
         Kind::Client => value.text = client(&value.text).map_err(wrong)?,
         Kind::Language => check_language(&value.text).map_err(wrong)?,
         Kind::Version => check_version(&value.text).map_err(wrong)?,

@@ -50,6 +50,8 @@ pub struct Compiled {
     pub panels: Vec<String>,
     /// Display names of clients.
     pub labels: BTreeMap<String, String>,
+    /// The names of their icons.
+    pub icons: BTreeMap<String, String>,
     /// Those of the text, and those that running it has revealed.
     pub warnings: Vec<Diagnostic>,
 }

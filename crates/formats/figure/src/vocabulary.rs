@@ -22,6 +22,8 @@ pub enum Kind {
     Choice(&'static [&'static str]),
     Choices(&'static [&'static str]),
     Client,
+    /// The name of an icon.
+    Icon,
     /// A Kafka version.
     Version,
     /// A language tag.
@@ -53,8 +55,8 @@ pub static VIEWS: [View; 15] = [
     view("producer", "code offsets empty-partitions batches", "code offsets empty-partitions", &[]),
     view(
         "topic topics",
-        "offsets replicas states empty-partitions split-keys values backlog",
-        "offsets states empty-partitions",
+        "offsets replicas states empty-partitions split-keys values backlog positions",
+        "empty-partitions",
         &[],
     ),
     view(
@@ -82,7 +84,7 @@ pub static VIEWS: [View; 15] = [
     view("pipeline", "epochs", "", &[]),
     view("sizing", "need batches brokers", "need", SIZING),
     view("consumer", "heartbeats deadline callbacks", "heartbeats deadline callbacks", &[]),
-    view("overview", "offsets replicas record-offsets values hashing followers last-read", "", &[]),
+    view("overview", "offsets replicas record-offsets values hashing followers last-read positions", "", &[]),
 ];
 
 /// The view that sets no defaults.
@@ -177,6 +179,7 @@ pub const PRODUCER: Table = &[
     ("id producer-id pid", Number(0, 1 << 48)),
     ("coordinator", BROKER_ID),
     ("label", Text),
+    ("icon", Kind::Icon),
     ENCODING,
     ("acks", Config),
     ("retries", Config),
@@ -214,6 +217,7 @@ pub const CONSUMER: Table = &[
     ("reload", Time),
     ("coordinator", BROKER_ID),
     ("label", Text),
+    ("icon", Kind::Icon),
     ("isolation.level isolation", Config),
     ("auto.offset.reset reset", Config),
     ("client.rack rack", Config),

@@ -17,8 +17,6 @@ pub struct Words {
     pub titles: Titles,
     /// The key that an open question is about.
     pub asked_key: Option<String>,
-    /// Whether any consumer has a fixed `offset`. If so, the `topic` view draws only logs and consumer positions.
-    pub marks_offsets: bool,
 }
 
 impl Words {

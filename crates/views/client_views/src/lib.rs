@@ -5,6 +5,5 @@ mod idle;
 mod key_mapping;
 pub mod keys;
 mod library;
-pub mod offsets;
 pub mod producer;
 pub mod topic;

@@ -83,7 +83,7 @@ fn draw(input: &Input<'_>) -> Picture {
         return marks::notice(input.size, tr!("No transactional producer"), detail, offer);
     }
     header::above(input, switches(input), LAYERS, &|input| {
-        moved::above_strip(input, &|_| true, body_height, &with_code)
+        moved::above_strip(input, &|_| true, &body_height, &with_code)
     })
 }
 

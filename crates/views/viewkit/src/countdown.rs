@@ -1,19 +1,14 @@
 //! A countdown on a waiting client or broker: a ring, the time that is left, and "Skip ahead".
 
-use std::f32::consts::TAU;
-
 use engine::snapshot::{Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::tr;
-use picture::{
-    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Part, Picture, Point, Shade, Tone,
-};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Part, Picture, Point, Tone};
 
 use crate::{Font, Input, Press, gap};
 
 /// A shorter wait is over before a button could be pressed.
 const SKIP_MIN: u64 = 10_000;
-const ARC_POINTS: u8 = 24;
 
 /// Its name for captions is `countdown`.
 #[derive(Clone, Copy, Debug)]
@@ -118,17 +113,15 @@ impl Countdown<'_> {
         messages::short_duration(left.div_ceil(step) * step)
     }
 
+    /// The share of the wait that remains.
+    pub fn share_left(&self, now: Time) -> f32 {
+        let whole = self.until.0.saturating_sub(self.since.0).max(1);
+        (self.until.0.saturating_sub(now.0) as f32 / whole as f32).min(1.0)
+    }
+
     /// A ring that empties as time passes.
     pub fn ring(&self, now: Time, center: Point, radius: f32) -> [Part; 2] {
-        let share = (self.until.0.saturating_sub(now.0) as f32
-            / self.until.0.saturating_sub(self.since.0).max(1) as f32)
-            .min(1.0);
-        let at = |index: u8| {
-            let (sin, cos) = (TAU * share * f32::from(index) / f32::from(ARC_POINTS)).sin_cos();
-            center.offset(radius * sin, -radius * cos)
-        };
-        let arc = Part::line((0..=ARC_POINTS).map(at).collect::<Vec<_>>(), Tone::Warn, 3.0);
-        [Part::circle(center, radius).stroke(Tone::Warn.shade(Shade::Tint), 3.0), arc]
+        parts::client::ring(center, radius, self.share_left(now))
     }
 
     /// The button that goes to its end, where the user may act.

@@ -103,6 +103,8 @@ pub struct Subject {
     pub top: Option<u64>,
     /// Display labels by the name of a client or broker, such as "Zombie" for `writer-1` or "Paris" for `broker-2`.
     pub labels: BTreeMap<String, String>,
+    /// The names of the icons that take the place of some clients' letters, by client.
+    pub icons: BTreeMap<String, String>,
     /// What the author calls the compared runs. With titles, every view draws all runs.
     pub titles: Vec<String>,
     /// The styles that keys had earlier in the lesson, which they keep.

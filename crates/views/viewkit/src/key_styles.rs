@@ -19,6 +19,11 @@ impl KeyStyles {
         self.0.is_empty()
     }
 
+    /// Whether the run names exactly one key.
+    pub fn is_single(&self) -> bool {
+        self.0.len() == 1
+    }
+
     /// The styles for a scenario and the commands given to it.
     pub fn new<'a>(scenario: &'a Scenario, commands: impl IntoIterator<Item = &'a Command>) -> KeyStyles {
         let mut styles = KeyStyles::default();

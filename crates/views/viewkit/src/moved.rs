@@ -19,8 +19,8 @@ pub use analysis::comparison::{Keys, MovedKey, MovedPartition, Owners};
 use crate::Input;
 pub use analysis::{Change, Other, Placements};
 pub use glide::{clear_way, has_marks, match_sends, sent_name};
-pub use margin::{CAPTION_HEIGHT, Margin, draw_lane_margins, draw_margins, former_note};
-pub use records::{MovedKeys, NAME, TAGGED_HEIGHT};
+pub use margin::{CAPTION_HEIGHT, Margin, NAME as BEFORE, draw_lane_margins, draw_margins, former_note};
+pub use records::{MovedKeys, NAME, TAGGED_HEIGHT, select, tags};
 pub use strip::{STRIP_HEIGHT, Side, above_strip, measure_strip, strip};
 
 impl<'a> Input<'a> {

@@ -3,19 +3,10 @@
 use engine::snapshot::{ConsumerState, TimerKind};
 use explain::{Color, Kind, RunEntity};
 use messages::tr;
+pub use parts::Status;
 use picture::{Icon, ItemId, Tone};
 
 use crate::{Find, Input};
-
-/// A line for a consumer's card.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Status {
-    /// The same status in several wordings, the longest first.
-    pub wordings: Vec<String>,
-    pub tone: Tone,
-    /// Color is never the only cue for a problem.
-    pub icon: Option<Icon>,
-}
 
 /// The part that a client or a broker has in the leading explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,21 +15,8 @@ pub enum Part {
     Waits,
 }
 
-impl Status {
-    pub fn new(wording: impl Into<String>, tone: Tone) -> Status {
-        Status { wordings: vec![wording.into()], tone, icon: None }
-    }
-
-    /// Adds a shorter wording.
-    #[must_use]
-    pub fn or(mut self, wording: impl Into<String>) -> Status {
-        self.wordings.push(wording.into());
-        self
-    }
-
-    fn of(tone: Tone, icon: Option<Icon>, wordings: &[&str]) -> Status {
-        Status { wordings: wordings.iter().map(|wording| (*wording).to_owned()).collect(), tone, icon }
-    }
+fn worded(tone: Tone, icon: Option<Icon>, wordings: &[&str]) -> Status {
+    Status { wordings: wordings.iter().map(|wording| (*wording).to_owned()).collect(), tone, icon }
 }
 
 /// Returns the status of a consumer that has stopped or is in trouble, and `None` for one that polls.
@@ -51,21 +29,21 @@ pub fn trouble(input: &Input<'_>, name: &str) -> Option<Status> {
     // The order matters: a refusal to join is shown only if the consumer has started and is not crashed or frozen.
     Some(match state {
         ConsumerState::NotStarted => {
-            Status::of(Tone::Dim, None, &[tr!("Not started yet"), tr!("Not started"), tr!("Later")])
+            worded(Tone::Dim, None, &[tr!("Not started yet"), tr!("Not started"), tr!("Later")])
         }
-        ConsumerState::Crashed => Status::of(Tone::Bad, Some(Icon::Bolt), &[tr!("Crashed")]),
-        ConsumerState::Frozen => Status::of(Tone::Warn, Some(Icon::Pause), &[tr!("Frozen")]),
-        _ if refusal.is_some() => Status::of(Tone::Bad, Some(Icon::Cross), &[refusal?.error_name(), tr!("Refused")]),
+        ConsumerState::Crashed => worded(Tone::Bad, Some(Icon::Bolt), &[tr!("Crashed")]),
+        ConsumerState::Frozen => worded(Tone::Warn, Some(Icon::Pause), &[tr!("Frozen")]),
+        _ if refusal.is_some() => worded(Tone::Bad, Some(Icon::Cross), &[refusal?.error_name(), tr!("Refused")]),
         ConsumerState::Failed => {
             let error = error.map_or(tr!("Failed"), analysis::errors::error_name);
-            Status::of(Tone::Bad, Some(Icon::Cross), &[error, tr!("Failed")])
+            worded(Tone::Bad, Some(Icon::Cross), &[error, tr!("Failed")])
         }
-        ConsumerState::Closed => Status::of(Tone::Dim, None, &[tr!("Closed")]),
-        ConsumerState::Leaving => Status::of(Tone::Dim, Some(Icon::Arrow), &[tr!("Leaving the group"), tr!("Leaving")]),
+        ConsumerState::Closed => worded(Tone::Dim, None, &[tr!("Closed")]),
+        ConsumerState::Leaving => worded(Tone::Dim, Some(Icon::Arrow), &[tr!("Leaving the group"), tr!("Leaving")]),
         ConsumerState::TimedOut => {
-            Status::of(Tone::Bad, Some(Icon::Clock), &[tr!("Exceeded max.poll.interval.ms"), tr!("Poll timeout")])
+            worded(Tone::Bad, Some(Icon::Clock), &[tr!("Exceeded max.poll.interval.ms"), tr!("Poll timeout")])
         }
-        ConsumerState::NotPolling => Status::of(Tone::Warn, Some(Icon::Clock), &[tr!("Not polling"), tr!("Busy")]),
+        ConsumerState::NotPolling => worded(Tone::Warn, Some(Icon::Clock), &[tr!("Not polling"), tr!("Busy")]),
         _ => return None,
     })
 }
@@ -98,13 +76,11 @@ pub fn in_explanation(input: &Input<'_>, name: &str) -> Option<Status> {
     let blocker = input.subject.label(&blocker);
     Some(match (part, leading.kind) {
         (Part::Blocks, Kind::RebalanceStuck) => {
-            Status::of(Tone::Warn, Some(Icon::Pause), &[tr!("Blocks the rebalance"), tr!("Blocking")])
+            worded(Tone::Warn, Some(Icon::Pause), &[tr!("Blocks the rebalance"), tr!("Blocking")])
         }
-        (Part::Waits, Kind::RebalanceStuck) => Status::of(
-            Tone::Ink,
-            Some(Icon::Clock),
-            &[&tr!("Waiting for {consumer}", consumer = blocker), tr!("Waiting")],
-        ),
+        (Part::Waits, Kind::RebalanceStuck) => {
+            worded(Tone::Ink, Some(Icon::Clock), &[&tr!("Waiting for {consumer}", consumer = blocker), tr!("Waiting")])
+        }
         (Part::Waits, Kind::TransactionBlocks | Kind::TransactionStuck) => awaiting(blocker),
         _ => return None,
     })
@@ -125,7 +101,7 @@ pub fn awaiting_commit(input: &Input<'_>, name: &str) -> Option<Status> {
 fn awaiting(producer: &str) -> Status {
     let long = tr!("Waiting for {producer}'s commit");
     let short = tr!("Waiting for {producer}");
-    Status::of(Tone::Ink, Some(Icon::Clock), &[&long, &short, tr!("Awaits commit"), tr!("Waits")])
+    worded(Tone::Ink, Some(Icon::Clock), &[&long, &short, tr!("Awaits commit"), tr!("Waits")])
 }
 
 /// What a consumer has done with the record whose card is open.

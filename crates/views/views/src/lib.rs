@@ -10,7 +10,6 @@ mod registry;
 
 pub use broker_views::storage::parse_query;
 pub use cards::has_card;
-pub use client_views::offsets;
 pub use faults::with_fault_beats;
 pub use group_views::group::assignments;
 pub use registry::View;

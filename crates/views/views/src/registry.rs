@@ -160,9 +160,8 @@ impl View {
     /// The layers that spare room adds, in this order. A slide drops them in the reverse order.
     pub fn spare_layers(self) -> &'static [&'static str] {
         match self {
-            View::Keys | View::Board => &[],
+            View::Keys | View::Board | View::Topic | View::Overview => &[],
             View::Producer => producer::SPARE_LAYERS,
-            View::Topic => topic::SPARE_LAYERS,
             View::Transaction => transaction::SPARE_LAYERS,
             View::Group => group::SPARE_LAYERS,
             View::Timeline => timeline::SPARE_LAYERS,
@@ -174,7 +173,6 @@ impl View {
             View::Pipeline => pipeline::SPARE_LAYERS,
             View::Sizing => sizing::SPARE_LAYERS,
             View::Consumer => consumer::SPARE_LAYERS,
-            View::Overview => topic::OVERVIEW_SPARE_LAYERS,
         }
     }
 

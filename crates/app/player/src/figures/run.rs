@@ -215,7 +215,8 @@ impl FigureRun {
     }
 
     fn subject(&self, mut subject: Subject) -> Subject {
-        let Compiled { runs, layers, unasked_layers, focus, select, headline, lead, labels, .. } = &self.compiled;
+        let Compiled { runs, layers, unasked_layers, focus, select, headline, lead, labels, icons, .. } =
+            &self.compiled;
         let options = &mut subject.options;
         options.headline = headline.as_deref().and_then(analysis::CostMetric::from_id).or(options.headline);
         options.is_headline_implied = self.compiled.is_headline_implied;
@@ -232,6 +233,7 @@ impl FigureRun {
             focus: focus.clone(),
             selection: select.clone(),
             labels: labels.clone(),
+            icons: icons.clone(),
             titles,
             adjustable: Some(Vec::new()),
             declares_added: self.compiled.is_hand_built,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use figure::Words;
 use messages::Language;
 use picture::{Picture, Size};
-use views::{Input, SIZE_MIN, Subject, View, header, offsets};
+use views::{Input, SIZE_MIN, Subject, View, header};
 
 use super::lettering::{BasePicture, Headline, KEY_MAP_LINE, Lettering};
 use super::notes::target;
@@ -33,7 +33,7 @@ pub async fn height_with(player: &Player, words: &Words, result: Position, width
     positions.dedup();
     for position in positions {
         slices::pause().await;
-        let needed = player.prepared().measure(position, width, &subject, &|input| bare.measure(view, input));
+        let needed = player.prepared().measure(position, width, &subject, &|input| view.measure(input));
         height = height.max(needed.unwrap_or(SIZE_MIN.height));
     }
     let height = height.min(RUN_HEIGHT_MAX * player.sides() as f32);
@@ -73,23 +73,13 @@ impl Lettering {
         }
         subject
     }
-
-    fn measure(&self, view: View, input: &Input<'_>) -> Option<f32> {
-        if self.draws_offsets(view) { Some(offsets::measure(input)) } else { view.measure(input) }
-    }
-
-    fn draws_offsets(&self, view: View) -> bool {
-        self.words.marks_offsets && matches!(view, View::Topic | View::Overview)
-    }
 }
 
 impl Overlay for Lettering {
     fn draw_view(&self, view: View, input: &Input<'_>) -> Picture {
         let subject = self.subject(view, input.subject);
         let sized = |size| Input { size, subject: &subject, ..*input };
-        let draw = |input: &Input<'_>| {
-            if self.draws_offsets(view) { offsets::draw(input) } else { view.draw(input).unwrap_or_default() }
-        };
+        let draw = |input: &Input<'_>| view.draw(input).unwrap_or_default();
         let in_english = |size| {
             let subject = Subject { language: Language::ENGLISH, ..subject.clone() };
             Language::ENGLISH.within(|| draw(&Input { size, subject: &subject, ..*input }))
@@ -97,7 +87,7 @@ impl Overlay for Lettering {
         let ground = BasePicture {
             headline: headline(view, &subject),
             height_min: view.height_for_runs(&subject, input.runs.len(), Size { width: f32::INFINITY, ..SIZE_MIN }),
-            measure: &|| self.measure(view, &sized(input.size)).unwrap_or(input.size.height),
+            measure: &|| view.measure(&sized(input.size)).unwrap_or(input.size.height),
             draw: &|size| target::with_names(draw(&sized(size)), &self.words.notes, &|| in_english(size)),
         };
         self.draw(input.size, ground)
@@ -106,7 +96,7 @@ impl Overlay for Lettering {
     fn measure_view(&self, view: View, input: &Input<'_>) -> Option<f32> {
         let subject = self.subject(view, input.subject);
         let width = input.size.width;
-        let needed = self.measure(view, &Input { subject: &subject, ..*input })?;
+        let needed = view.measure(&Input { subject: &subject, ..*input })?;
         let bare = self.bare();
         let draw = |height| bare.draw_view(view, &Input { size: Size::new(width, height), ..*input });
         Some(self.with_room_for_notes(needed + self.shift(width, headline(view, &subject)), &draw))

@@ -30,7 +30,7 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
     }
 
     // A scenario is exactly one run.
-    let Compiled { mut runs, focus, select, mut layers, headline, lead, labels, mut warnings, .. } =
+    let Compiled { mut runs, focus, select, mut layers, headline, lead, labels, icons, mut warnings, .. } =
         figure.compile(&[])?;
     let line_where = |holds: fn(&str) -> bool| text.to_ascii_lowercase().lines().position(holds).map(|index| index + 1);
     let is_one_run = runs.len() == 1 && figure.switches().is_empty();
@@ -60,8 +60,8 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
     // Some layers exist only in figures, and a lesson would refuse them.
     if let (Some(layers), Some(view)) = (&mut layers, View::from_id(figure.view())) {
         layers.retain(|name| view.layers().iter().chain(view.lesson_layers()).any(|known| *known == name.as_str()));
-        // The author has not asked for these, and they would change the picture that the lesson's text describes.
-        layers.retain(|name| view != View::Topic || !figure::OF_EVERY_TOPIC.contains(&name.as_str()));
+        // The author has not asked for this one, and it would change the picture that the lesson's text describes.
+        layers.retain(|name| view != View::Topic || name != figure::OF_EVERY_TOPIC);
     }
 
     Ok(FigureScenario {
@@ -73,6 +73,7 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
         headline,
         lead,
         labels,
+        icons,
         warnings,
     })
 }

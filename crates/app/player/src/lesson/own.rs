@@ -43,6 +43,7 @@ impl Opening {
             };
             check_act(act, &scenario).map_err(locate)?;
             move_ids::check_act(act).map_err(locate)?;
+            check_icons(act).map_err(locate)?;
 
             // An act that names no view gets one that suits its commands. Its layers must exist in that view.
             if act.view.is_none() && !act.steps.is_empty() {
@@ -185,4 +186,10 @@ fn records_until(workload: &Workload, until: Time) -> u64 {
     let has_keys = !workload.keys.is_empty() || workload.key_pattern.is_some();
     let count = workload.count.unwrap_or(if has_keys { 0 } else { u64::MAX });
     bursts.saturating_mul(workload.burst.unwrap_or(1).into()).min(count)
+}
+
+fn check_icons(act: &Act) -> Result<(), InputError> {
+    let Some(name) = act.icons.values().find(|name| parts::icon(name).is_none()) else { return Ok(()) };
+    let error = InputError::new("lesson.invalid", format!("There is no icon \"{name}\"."));
+    Err(error.at("icons").hint(suggest::hint(name, parts::icon_names())))
 }

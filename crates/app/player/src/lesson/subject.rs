@@ -98,6 +98,7 @@ impl<'a> Script<'a> {
             selection: step.and_then(|step| step.select.clone()),
             named: step.map(named_items).unwrap_or_default(),
             labels: act.labels.clone(),
+            icons: act.icons.clone(),
             board: step.and_then(|step| step.goal.as_ref()?.board.clone()).map(BoardState::new),
             adjustable: (!act.steps.is_empty()).then_some(adjustable),
             layers: step.and_then(|step| step.layers.as_ref()).or(act.layers.as_ref()).cloned(),

@@ -110,7 +110,7 @@ impl Blend {
         let [before, playing, resting] = [&*self.from, frame, still].map(by_id);
         let is_changed = |id: &&str| match (before.get(id), playing.get(id), resting.get(id)) {
             (Some(old), Some(new), _) if old.is_moving && new.is_moving => {
-                let bodies = old.body().zip(new.body()).filter(|_| new.motion.token.is_none());
+                let bodies = old.body().zip(new.body());
                 let growth = bodies.map_or(0.0, |(old, new)| (old.width - new.width).hypot(old.height - new.height));
                 old.position().distance(new.position()) > ONE_STEP || growth > SHIFTED
             }

@@ -1,7 +1,8 @@
 //! Tests the text that figures draw at the width of an article. Blank lines separate the cases in `drawn/*.txt`.
 //!
 //! A case is the source of a figure with assertion lines. `+ TEXT` means that the picture must contain the text, and `-
-//! TEXT` means that it must not. `! TEXT` means that `check` must report a warning that contains the text.
+//! TEXT` means that it must not. `~ TEXT` means that a part must say it on hover and to a screen reader. `! TEXT` means
+//! that `check` must report a warning that contains the text.
 
 use std::fs;
 
@@ -21,7 +22,7 @@ fn texts(picture: &Picture) -> Vec<String> {
 }
 
 fn faults(case: &str) -> Vec<String> {
-    let (claims, lines): (Vec<&str>, Vec<&str>) = case.lines().partition(|line| line.starts_with(['+', '-', '!']));
+    let (claims, lines): (Vec<&str>, Vec<&str>) = case.lines().partition(|line| line.starts_with(['+', '-', '~', '!']));
     assert!(!claims.is_empty(), "this case claims nothing:\n{case}");
     let text = lines.join("\n");
     let still = match Still::new(&text, None, None) {
@@ -37,6 +38,7 @@ fn faults(case: &str) -> Vec<String> {
         let (sign, words) = claim.split_at(2);
         let found = match sign {
             "! " => figures::check(&text).problems.iter().map(ToString::to_string).collect(),
+            "~ " => pictures[0].items.iter().filter_map(|item| item.label.clone()).collect(),
             _ => texts(&pictures[0]),
         };
         if found.iter().any(|text| text.contains(words)) == (sign == "- ") {

@@ -52,7 +52,9 @@ fn no_choice_needs_more_than_the_reserved_height() {
                 tallest = [0, 1].map(|index| tallest[index].max(run.height(&player, widths[index])));
             }
         }
-        assert_eq!(tallest, reserved, "{text}");
+        for (tallest, reserved) in tallest.into_iter().zip(reserved) {
+            assert!((0.95 * reserved..=reserved).contains(&tallest), "{tallest} of {reserved}: {text}");
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Tests what an author can customize in a figure: headings, notes, comparison labels, offsets and non-Latin text.
 
-use picture::{Align, Picture, Shape, Text, check};
+use picture::{Align, Area, Picture, Shape, Text, check};
 use player::figures::{self, Still};
 
 const READERS: &str = "topic\ntopic orders partitions=1 records=12\nconsumer A offset=9\nconsumer B offset=11";
@@ -18,6 +18,13 @@ fn lines<'a>(picture: &'a Picture, id: &str) -> Vec<&'a Text> {
     parts.filter_map(|part| if let Shape::Text(text) = &part.shape { Some(text) } else { None }).collect()
 }
 
+/// The tile of the record at an offset, if it is drawn.
+fn slot(picture: &Picture, offset: u64) -> Option<Area> {
+    let is_record = |id: &str| id.starts_with("record:") || id.starts_with("stored:");
+    let name = format!("offset:{offset}");
+    picture.items.iter().find(|item| is_record(&item.id) && item.tone_as(&name).is_some())?.body()
+}
+
 fn said(picture: &Picture, id: &str) -> String {
     lines(picture, id).into_iter().map(Text::content).collect()
 }
@@ -27,16 +34,21 @@ fn consumers_rest_at_their_offsets_under_a_calm_headline() {
     for picture in pictures(&format!("{READERS}\nexpect position.A=9 lag.B=1 skipped=0")) {
         assert_eq!(said(&picture, "outcome"), "A is at offset 9 and B at 11");
         assert_eq!(picture.headline.as_ref().unwrap().severity, picture::Severity::Neutral);
-        assert_eq!(said(&picture, "record:"), "01234567891011");
-        assert_eq!(said(&picture, "consumer:"), "Consumer AOffset 9Consumer BOffset 11");
+        assert_eq!(said(&picture, "number:"), "01234567891011");
+        for (name, offset) in [("position:A", 9), ("position:B", 11)] {
+            let flag = picture.items.iter().find(|item| item.tone_as(name).is_some()).unwrap();
+            assert!((slot(&picture, offset).unwrap().x - flag.position().x).abs() < 5.0, "{name}");
+        }
     }
 }
 
 #[test]
 fn a_long_log_keeps_the_cells_that_flags_point_at() {
     for picture in pictures("topic\ntopic t records=900\nconsumer A offset=500 committed=200\np send t a") {
-        assert_eq!(said(&picture, "committed:"), "CommittedOffset 200 · lag 701");
-        assert!([0, 200, 500, 900].iter().all(|offset| picture.item(&format!("record:t-0:{offset}")).is_some()));
+        assert!(picture.size.is_narrow() || said(&picture, "committed:").starts_with("committed"));
+        assert_eq!(said(&picture, "lag:"), "Lag 701");
+        let offsets: &[u64] = if picture.size.is_narrow() { &[200, 900] } else { &[200, 500, 900] };
+        assert!(offsets.iter().all(|offset| slot(&picture, *offset).is_some()));
     }
 }
 
@@ -44,7 +56,8 @@ fn a_long_log_keeps_the_cells_that_flags_point_at() {
 fn retention_overtakes_a_consumer_at_an_offset() {
     let text = "topic\npartition t-0 offset=12 segments=4,8 every=1h\nconsumer A offset=2\nt set retention.ms=4h";
     for picture in pictures(text) {
-        assert!(said(&picture, "partition:").contains("4 records"));
+        assert!(picture.item("topic:t").unwrap().label.as_ref().unwrap().ends_with(" 4 records"));
+        assert!(slot(&picture, 7).is_none() && slot(&picture, 8).is_some());
     }
 }
 
@@ -67,7 +80,10 @@ fn a_batch_is_neither_the_sticky_count_nor_one_line() {
 #[test]
 fn a_named_group_at_an_offset_has_its_lag() {
     for picture in pictures("topic\ntopic t records=10\nconsumer A group=billing offset=4") {
-        assert_eq!(said(&picture, "consumer:"), "Consumer AGroup billingOffset 4 · lag 6");
+        assert_eq!(
+            ["group:", "position:", "lag:"].map(|id| said(&picture, id)),
+            ["billinggroup", "APosition 4", "Lag 6"]
+        );
     }
 }
 
@@ -92,14 +108,14 @@ fn only_a_late_reader_skips_the_records_that_a_topic_starts_with() {
     for (reset, skips) in [("earliest", false), ("latest", true)] {
         let [picture, _] =
             pictures(&format!("topic\ntopic t partitions=1 records=5\ngroup A reset={reset}\n5s p send t x"));
-        assert_eq!(said(&picture, "span:") == "5 skipped", skips, "{reset}");
+        assert_eq!(said(&picture, "skipped:") == "5 skipped", skips, "{reset}");
     }
 }
 
 #[test]
 fn a_late_reader_also_skips_the_records_of_a_partition_that_it_has_not_read() {
     let [picture, _] = pictures("topic\ntopic t partitions=2 records=5\ngroup A reset=latest\n5s p send t-0 x");
-    assert_eq!(said(&picture, "span:"), "5 skipped5 skipped");
+    assert_eq!(said(&picture, "skipped:"), "5 skipped5 skipped");
 }
 
 #[test]

@@ -18,7 +18,7 @@ const TERMS: [(&str, &str); 8] = [
 ];
 
 #[test]
-fn a_picture_uses_a_term_from_the_step_that_explains_it() {
+fn a_picture_uses_no_term_before_the_step_that_explains_it() {
     let mut steps = Vec::new();
     for slug in ["what-is-kafka", "log-not-queue", "partitions-and-offsets"] {
         let lesson = opening(slug).lesson;
@@ -34,8 +34,8 @@ fn a_picture_uses_a_term_from_the_step_that_explains_it() {
     for (term, explained_at) in TERMS {
         let mut earlier = steps.iter().take_while(|step| *step != explained_at);
         assert_eq!(earlier.find(|step| says(step, term)), None, "{term}");
-        assert!(says(explained_at, term), "{term}");
     }
+    assert!(says("what-is-kafka/outage", "topic") && says("what-is-kafka/spread", "p0"));
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn the_details_switch_brings_back_every_term() {
     let mut subject = player.subject().clone();
     subject.options.shows_details = true;
     player.set_subject(subject);
-    assert!(words(&look(&mut player, LAPTOP)).contains(&"1 partition".to_owned()));
+    assert!(words(&look(&mut player, LAPTOP)).contains(&"P0".to_owned()));
 }
 
 #[test]

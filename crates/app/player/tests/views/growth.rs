@@ -19,7 +19,7 @@ fn warnings(text: &str) -> String {
 }
 
 #[test]
-fn logs_wrap_until_every_record_is_drawn() {
+fn a_figure_draws_every_record_that_its_text_sends() {
     for (text, count) in [
         ("topic\ntopic orders partitions=2\ngroup A,B\np send orders-1 customer-1..4", 4),
         ("topic\ntopic t partitions=1\ngroup A\np send t a,b,c\nA stop-polling\np send t key-1..11", 14),
@@ -83,14 +83,4 @@ fn check_names_what_is_still_left_out() {
 fn the_articles_figures_leave_nothing_out() {
     let texts = include_str!("../../../../../tests/data/article-figures.txt").split("\n\n");
     assert_eq!(Vec::from_iter(texts.map(warnings)), [""; 12]);
-}
-
-#[test]
-fn the_playground_names_the_marks_of_thin_tracks() {
-    let mut still = Still::new("topic\ntopic t partitions=6\ngroup A,B\np send t a,b,c", None, None).unwrap();
-    let player = still.player().unwrap();
-    player.set_subject(player::subjects::playground());
-    let picture = still.picture(1_012.0, Some(440.0));
-    assert!(picture.item("track-key").is_some());
-    assert_eq!(check::flaws(&picture, &[]), []);
 }

@@ -86,11 +86,6 @@ fn records_without_keys_all_show_their_values() {
 }
 
 #[test]
-fn the_legend_draws_a_committed_offset_as_a_tick() {
-    assert_eq!(explains(&drawn("hot-keys", "rekey"), "Committed offset"), Some(Swatch::Tick));
-}
-
-#[test]
 fn a_small_card_shows_a_consumers_name_instead_of_a_cut_label() {
     let phone = FORMATS.iter().find(|format| format.name == "phone").unwrap();
     let picture = look(&mut at_step("hot-keys", "scale-out").1, phone.size);
@@ -186,7 +181,10 @@ fn the_previous_result_lists_as_many_records_as_its_headline_counts() {
 
 #[test]
 fn a_broker_names_its_partitions_before_leaders_are_explained() {
-    assert_eq!(texts(item(&drawn("what-is-kafka", "spread"), "broker:1")), ["Broker 1", "Stores P0"]);
+    let picture = drawn("what-is-kafka", "spread");
+    assert_eq!(texts(item(&picture, "broker:1")), ["Broker 1"]);
+    let inside = picture.items.iter().filter(|item| item.parent.as_deref() == Some("broker:1"));
+    assert_eq!(Vec::from_iter(inside.flat_map(|item| texts(item))), ["P0"]);
 }
 
 #[test]

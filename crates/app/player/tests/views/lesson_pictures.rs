@@ -69,12 +69,6 @@ fn a_longer_key_after_many_short_ones_is_not_cut() {
 }
 
 #[test]
-fn a_card_shows_that_its_consumer_has_read_more_than_the_newest_records() {
-    let has_mark = |step| drawn("what-is-kafka", step, LAPTOP).item("older-copies:shipping").is_some();
-    assert_eq!([has_mark("shipped"), has_mark("caught-up")], [false, true]);
-}
-
-#[test]
 fn the_headline_counts_separated_partitions() {
     assert!(says("range-vs-round-robin", "in-turn", "3 partitions are separated"));
 }

@@ -95,3 +95,4 @@ mod translated_progress;
 mod truth;
 mod worded_questions;
 mod wording;
+mod world;

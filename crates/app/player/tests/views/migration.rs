@@ -43,6 +43,10 @@ fn action<'a>(lesson: &'a mut Lesson, step: &str) -> &'a mut course::StepAction 
     steps.find(|one| one.id == step).and_then(|step| step.action.as_mut()).expect("the step has an action")
 }
 
+fn has_wire(picture: &picture::Picture, client: &str) -> bool {
+    picture.items.iter().any(|item| item.id.starts_with("wire:") && item.id.ends_with(&format!(":{client}")))
+}
+
 #[test]
 fn every_record_is_read_once_and_in_order_whenever_the_producers_pause() {
     for millis in [10_000, 12_001, 13_000, 14_250, 15_500] {
@@ -67,7 +71,7 @@ fn clients_of_the_old_topic_are_not_drawn_as_using_the_new_one() {
         let (_, mut player) = at_step("change-the-count-safely", step);
         let picture = player.picture(picture::Size::new(1012.0, 480.0)).expect("the view draws");
         let label = |id| picture.item(id).and_then(|item| item.label.clone()).expect("it has a card");
-        assert_eq!(picture.item("wires:P1").is_some(), has_moved, "{step}");
+        assert_eq!(has_wire(&picture, "P1"), has_moved, "{step}");
         assert_eq!(label("producer:P1").contains("Writes to events"), !has_moved, "{step}");
         assert_eq!(label("consumer:R").contains("Reads events"), !has_moved, "{step}");
     }
@@ -79,6 +83,6 @@ fn a_narrow_picture_has_an_arrow_only_to_a_consumer_of_its_topic() {
         let (_, mut player) = at_step("change-the-count-safely", step);
         let picture = player.picture(picture::Size::new(375.0, 480.0)).expect("the view draws");
         assert!(picture.item("consumer:R").is_some(), "{step}");
-        assert_eq!(picture.item("wire:R").is_some(), has_moved, "{step}");
+        assert_eq!(has_wire(&picture, "R"), has_moved, "{step}");
     }
 }

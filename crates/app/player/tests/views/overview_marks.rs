@@ -47,6 +47,10 @@ fn assert_says(picture: &Picture, wanted: &[&str]) {
     }
 }
 
+fn label<'a>(picture: &'a Picture, id: &str) -> &'a str {
+    picture.item(id).and_then(|item| item.label.as_deref()).expect("it has a label")
+}
+
 fn has_item(picture: &Picture, prefix: &str) -> bool {
     picture.items.iter().any(|item| item.id.starts_with(prefix))
 }
@@ -54,7 +58,8 @@ fn has_item(picture: &Picture, prefix: &str) -> bool {
 #[test]
 fn a_stuck_rebalance_marks_the_blocker_the_waiter_and_the_partition() {
     let picture = playground(STUCK, 26);
-    assert_says(&picture, &["Blocks the rebalance", "Waiting for A", "Waiting for checkout's commit"]);
+    assert_says(&picture, &["Waiting for A", "Awaits commit"]);
+    assert!(label(&picture, "consumer:A").contains("Blocks the rebalance"));
     assert!(has_item(&picture, "countdown:poll:A") && has_item(&picture, "awaited:B:orders-"));
     assert!(has_item(&picture, "handover:"), "an arrow leads from the partition to its slot");
 }
@@ -62,7 +67,7 @@ fn a_stuck_rebalance_marks_the_blocker_the_waiter_and_the_partition() {
 #[test]
 fn a_classic_group_has_no_destination_yet() {
     let picture = playground(&STUCK.replace("protocol=consumer ", ""), 26);
-    assert_says(&picture, &["Blocks the rebalance", "Waiting for A"]);
+    assert_says(&picture, &["Waiting for A"]);
     assert!(has_item(&picture, "countdown:poll:A") && !has_item(&picture, "awaited:"));
     assert!(!has_item(&picture, "handover:"));
 }
@@ -86,7 +91,9 @@ fn partitions_look_lost_after_a_poll_timeout() {
 
 #[test]
 fn brokers_say_what_they_coordinate() {
-    assert_says(&playground(STUCK, 15), &["Group coordinator of billing", "Transaction coordinator of checkout"]);
+    let picture = playground(STUCK, 15);
+    assert_says(&picture, &["Group coordinator of billing", "Coordinator"]);
+    assert!(label(&picture, "broker:2").ends_with("Transaction coordinator of checkout"));
 }
 
 #[test]

@@ -122,7 +122,7 @@ fn the_cases_of_fixed_bugs_pass() {
 fn a_receipt_begins_the_detail_line_of_a_problem_for_a_moment() {
     let case = Case::parse(
         "topic share-group 638x400 bare\nbroker:1/kill +2500ms\nbroker:1 > Start +400ms\nbroker:3/kill +50ms\n\
-         broker:2/kill +2500ms\nadd-producer +2500ms",
+         broker:2/kill +2500ms\ntopic:tasks > Add a producer +2500ms",
     );
     let mut session = Session::open(&case.setup);
     let mut press = |name: &str, wait_ms: u64| {

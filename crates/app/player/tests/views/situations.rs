@@ -62,43 +62,43 @@ fn with_prefix<'a>(picture: &'a Picture, prefix: &'a str) -> impl Iterator<Item 
 fn the_title_of_a_hash_depends_on_the_library_and_not_on_the_key() {
     // The murmur2 hash of kai is negative, and that of erin is positive.
     for key in ["kai", "erin"] {
-        let sent_by = |client: &str| staged(&format!("overview\nproducer p client={client}\np send t {key}"), LAPTOP);
-        assert_says(&sent_by("java"), &format!("Positive murmur2 of {key}"));
-        assert!(words(&sent_by("librdkafka")).iter().all(|line| !line.contains("Positive")));
+        let title = |client: &str| {
+            let picture = staged(&format!("overview\nproducer p client={client}\np send t {key}"), LAPTOP);
+            item(&picture, "hash:p").label.clone().expect("it has a label")
+        };
+        assert!(title("java").starts_with(&format!("Positive murmur2 of {key}")));
+        assert!(!title("librdkafka").contains("Positive"));
     }
 }
 
 #[test]
-fn commit_and_abort_markers_have_one_size_and_one_layout() {
+fn commit_and_abort_markers_have_one_size() {
     for width in (500..1_400).step_by(140) {
         let picture = staged(ABORTED, Size::new(width as f32, 516.0));
-        let form = |marker: &Item| {
-            let diamond = marker.parts[0].bounds();
-            let caption = marker.parts[2].bounds();
-            (diamond.width.round() as i32, (caption.center().y - diamond.center().y).round() as i32)
-        };
-        let forms = Vec::from_iter(with_prefix(&picture, "marker:orders-0").map(form));
-        assert_eq!(forms, [forms[0]; 2], "at {width} px");
+        let widths = Vec::from_iter(with_prefix(&picture, "marker:orders-0").map(|it| it.bounds().width.round()));
+        assert_eq!(widths, [widths[0]; 2], "at {width} px");
     }
 }
 
 #[test]
-fn the_last_stable_offset_keeps_clear_of_the_text_at_the_start_of_its_lane() {
+fn a_long_log_keeps_the_record_at_its_last_stable_offset_in_sight() {
     let text = "overview at=9s\ntopic t partitions=1\n1s p begin; send t a\n3s q send t b count=30 every=100ms";
     for size in [LAPTOP, PHONE] {
         let picture = staged(text, size);
         let line = item(&picture, "lso:t-0").parts[0].bounds().center().x;
-        let name = item(&picture, "partition:t-0").parts.last().unwrap().bounds();
-        assert!(item(&picture, "earlier:t-0").bounds().x - line >= 3.5, "at {size:?}");
-        assert!(line - name.right() >= 2.5, "at {size:?}");
+        let open = picture.items.iter().find(|item| item.tone_as("open").is_some()).expect("it is drawn").bounds();
+        assert!((0.0..5.0).contains(&(open.x - line)), "at {size:?}");
+        assert!(item(&picture, "fold:t-0@1").bounds().x > open.right(), "at {size:?}");
     }
 }
 
 #[test]
 fn the_place_of_a_client_that_starts_later_has_its_name() {
     let picture = staged("overview at=10s\ntopic t\ngroup A\n20s B join\n21s late send t a", LAPTOP);
-    assert_says(&picture, "B starts later");
-    assert_says(&picture, "late starts later");
+    assert_says(&picture, "Not started yet");
+    for (id, label) in [("consumer:B", "B starts later"), ("producer:late", "late starts later")] {
+        assert_eq!(item(&picture, id).label.as_deref(), Some(label));
+    }
 }
 
 #[test]
@@ -120,24 +120,22 @@ fn a_countdown_that_has_run_out_says_now() {
 }
 
 #[test]
-fn two_groups_have_marks_and_wires_of_their_own() {
+fn two_groups_have_bookmarks_of_their_own_and_share_a_rail() {
     let picture = staged(TWO_GROUPS, LAPTOP);
-    let mark = |id: &str| &item(&picture, id).parts[0];
 
     // Both groups are at the end of this partition, and neither hides the other.
-    let (shipping, billing) = (mark("position:orders-2:0"), mark("position:orders-2:1"));
-    assert_ne!(shipping.fill, billing.fill);
-    assert!(shipping.bounds().center().distance(billing.bounds().center()) >= 8.0);
-    assert_eq!(item(&picture, "group:billing").parts[1].fill, billing.fill);
+    let [shipping, billing] = ["position:orders-2:0", "position:orders-2:1"].map(|id| item(&picture, id));
+    assert!(!shipping.parts[0].bounds().overlaps(billing.parts[0].bounds()));
+    assert_ne!(shipping.label, billing.label);
 
-    // Each of the six wires leaves its log at its own height, and each of the four cards has its own vertical line.
-    let wires = with_prefix(&picture, "link:").filter(|link| !link.id.ends_with(":app"));
-    let routes = Vec::from_iter(wires.map(|wire| match &wire.parts[0].shape {
-        Shape::Line(points, _) => points.clone(),
-        other => panic!("{other:?}"),
-    }));
-    assert_eq!(BTreeSet::from_iter(routes.iter().map(|route| route[0].y as i32)).len(), 6);
-    assert_eq!(BTreeSet::from_iter(routes.iter().map(|route| route[1].x as i32)).len(), 4);
+    // One wire leads from the rail to each group.
+    let rail = item(&picture, "wires:out:orders").bounds().inset(-2.0, 0.0);
+    let wires = Vec::from_iter(with_prefix(&picture, "link::").filter(|link| !link.id.ends_with(":app")));
+    assert_eq!(wires.len(), 2);
+    for (wire, group) in wires.into_iter().zip(["group:shipping", "group:billing"]) {
+        let reach = wire.bounds().inset(-2.0, -2.0);
+        assert!(reach.overlaps(rail) && reach.overlaps(item(&picture, group).bounds()), "{group}");
+    }
 }
 
 #[test]
@@ -156,9 +154,9 @@ fn a_phone_keeps_the_names_of_groups_that_stand_side_by_side() {
 fn after_an_abort_the_cards_show_who_has_read_the_aborted_record_and_why() {
     let picture = staged(ABORTED, LAPTOP);
     let is_struck = |copy: &&Item| copy.parts.iter().any(|part| matches!(part.shape, Shape::Line(..)));
-    let struck = Vec::from_iter(with_prefix(&picture, "copy:").filter(is_struck).map(|copy| copy.id.as_str()));
-    assert_eq!(struck, ["copy:B:2"]);
-    assert_says(&picture, "Consumer A read_committed");
+    let struck = Vec::from_iter(with_prefix(&picture, "read:").filter(is_struck).map(|copy| copy.id.as_str()));
+    assert_eq!(struck, ["read:B:2"]);
+    assert_says(&picture, "read_committed");
 }
 
 #[test]

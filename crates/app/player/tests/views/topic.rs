@@ -57,8 +57,8 @@ fn consumers_stand_at_different_offsets_of_one_complete_log() {
         let records: Vec<_> = with_prefix(&picture, "record:").collect();
         assert_eq!(records.len(), 8, "{}", format.name);
         let x = |name: &str| named(&picture, name).position().x;
-        assert!((x("position:search") - records[2].position().x).abs() < 1.0, "{}", format.name);
-        assert!((x("position:fraud") - records[5].position().x).abs() < 1.0, "{}", format.name);
+        assert!((x("position:search") - records[2].bounds().x).abs() < 5.0, "{}", format.name);
+        assert!((x("position:fraud") - records[5].bounds().x).abs() < 5.0, "{}", format.name);
         assert!(x("position:loader") > x("position:fraud"));
         assert!(["ada", "ben", "cleo"].iter().all(|key| words(&picture).iter().any(|word| word == key)));
     }
@@ -82,9 +82,9 @@ fn a_record_flies_into_its_slot_and_a_copy_flies_on() {
     let lane = named(last, "partition:orders-0").bounds();
     assert!(path("record:0.3").iter().any(|at| producer.right() < at.x && at.x < lane.x));
     assert!(path("record:0.3").last().is_some_and(|at| lane.x < at.x && at.x < lane.right()));
-    let copy = with_prefix(last, "copy:A").last().expect("A has read something");
+    let copy = frames.iter().rev().find_map(|frame| with_prefix(frame, "copy:A").last()).expect("A has read something");
     assert!(path(&copy.id).iter().any(|at| lane.right() < at.x && at.x < consumer.x));
-    assert!(consumer.holds(copy.bounds()));
+    assert!(consumer.contains(copy.position()));
 }
 
 #[test]
@@ -117,7 +117,8 @@ fn a_thousand_records_in_flight_and_two_hundred_partitions_are_summed_up() {
         let picture = draw(&mut player, format.size);
         assert!(picture.items.len() < 400);
         assert!(words(&picture).iter().any(|word| word.ends_with("more partitions")), "{}", format.name);
-        assert!(words(&picture).iter().any(|word| word.starts_with('×')), "{}", format.name);
+        let mut labels = picture.items.iter().filter_map(|item| item.label.as_deref());
+        assert!(labels.any(|label| label.ends_with("000 records on the way")), "{}", format.name);
         assert_eq!(check::flaws(&picture, &["partition:orders-199"]), []);
     }
 }
@@ -142,7 +143,8 @@ fn menus_add_clients_and_partitions_and_break_brokers() {
     assert!(state(choose(&mut player, "broker:2", "Isolate"), "broker:2").contains("Isolated"));
     assert!(!state(choose(&mut player, "broker:2", "Reconnect"), "broker:2").contains("Isolated"));
     assert!(state(choose(&mut player, "broker:3", "Kill"), "broker:3").contains("Down"));
-    assert!(state(choose(&mut player, "consumer:A", "Stop polling"), "consumer:A").contains("Blocks the rebalance"));
+    let stopped = state(choose(&mut player, "consumer:A", "Stop polling"), "consumer:A");
+    assert!(stopped.contains("Blocks the rebalance"), "{stopped}");
 }
 
 #[test]

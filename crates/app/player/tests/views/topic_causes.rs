@@ -47,7 +47,12 @@ fn at(player: &mut Player, time: Time, size: Size) -> Rc<Picture> {
     picture
 }
 
+/// The action of a button, or of the entry in a thing's menu for an id such as `consumer:A > Rewind`.
 fn action(picture: &Picture, id: &str) -> Action {
+    if let Some((item, label)) = id.split_once(" > ") {
+        let mut menu = picture.item(item).expect("it is drawn").menu.iter();
+        return menu.find(|entry| entry.label == label).expect("it is offered").action.clone();
+    }
     let control = picture.controls.iter().find(|control| control.id == id);
     control.unwrap_or_else(|| panic!("no {id} at {:?}", picture.size)).actions()[0].clone()
 }
@@ -105,14 +110,14 @@ fn a_crash_waits_for_the_session_and_a_restart_repeats_the_uncommitted_records()
         press(&mut player, "consumer:A/crash", size);
         let restarted = at(&mut player, Time::from_millis(11_500), size);
         assert_eq!((kind(&restarted), &*player.value("outcome.records").unwrap()), ("reprocessed", "4"));
-        assert!(size == PHONE || restarted.items.iter().any(|item| item.id.starts_with("harm:")));
+        assert!(label(&restarted, "consumer:A").contains("4 processed twice"), "{}", label(&restarted, "consumer:A"));
     }
 }
 
 #[test]
 fn a_consumer_that_stops_polling_counts_down_to_its_poll_timeout() {
     let mut player = shop();
-    let paused = press(&mut player, "consumer:A/stop-polling", WIDE);
+    let paused = press(&mut player, "consumer:A > Stop polling", WIDE);
     assert!(label(&skip(&mut player, &paused, "skip:poll:A"), "consumer:A").contains("max.poll.interval.ms exceeded"));
 }
 
@@ -131,7 +136,7 @@ fn a_commit_error_goes_away_after_the_coordinator_has_moved() {
 #[test]
 fn a_rewind_is_no_harm() {
     let mut player = shop();
-    let picture = press(&mut player, "consumer:A/rewind", WIDE);
+    let picture = press(&mut player, "consumer:A > Rewind", WIDE);
     let replayed = at(&mut player, Time::from_millis(5_500), WIDE);
     assert!(label(&picture, "consumer:A").contains("Rewound"));
     assert_eq!(replayed.tone_of("duplicates"), Some(Tone::Dim));

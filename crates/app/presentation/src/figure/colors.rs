@@ -2,15 +2,16 @@
 
 use std::fmt::Write;
 
-use picture::{Shade, Theme, Tone};
+use picture::{Color, Shade, Theme, Tone};
 
-const NAMED_TONES: [Tone; 11] = [
+const NAMED_TONES: [Tone; 12] = [
     Tone::Ink,
     Tone::Dim,
     Tone::Faint,
     Tone::Line,
     Tone::Wire,
     Tone::Panel,
+    Tone::Lane,
     Tone::Accent,
     Tone::Good,
     Tone::Warn,
@@ -31,10 +32,15 @@ fn tones() -> impl Iterator<Item = Tone> {
     NAMED_TONES.into_iter().chain((0..SERIES_COUNT).map(Tone::Series)).chain((0..MEMBER_COUNT).map(Tone::Member))
 }
 
+fn shades(tone: Tone) -> impl Iterator<Item = Color> {
+    let of_tiles: &[Shade] = if matches!(tone, Tone::Series(_) | Tone::Dim) { &Shade::OF_TILES } else { &[] };
+    SHADES.iter().chain(of_tiles).map(move |shade| tone.shade(*shade))
+}
+
 /// Only a widget's host can change the tokens. Elsewhere, plain values spare the browser mixing them in every frame.
 pub fn plain_rules() -> String {
     let mut css = "@media (forced-colors: none){".to_owned();
-    for color in tones().flat_map(|tone| SHADES.map(|shade| tone.shade(shade))) {
+    for color in tones().flat_map(shades) {
         let (light, dark) = (color.hex(Theme::Light), color.hex(Theme::Dark));
         for property in ["fill", "stroke"] {
             let _ = writeln!(css, ".{}{{{property}:light-dark({light},{dark})}}", color.class(property));
@@ -48,7 +54,7 @@ pub fn rules() -> String {
     let mut css = String::new();
     for tone in tones() {
         let _ = writeln!(css, ".{}{{--tone:{}}}", tone_class(tone), tone.shade(Shade::Text).css());
-        for color in SHADES.map(|shade| tone.shade(shade)) {
+        for color in shades(tone) {
             for property in ["fill", "stroke"] {
                 let _ = writeln!(css, ".{}{{{property}:{}}}", color.class(property), color.css());
             }

@@ -92,6 +92,12 @@ function ofFonts() {
 }
 
 /** @returns {Notice[]} */
+function ofIcons() {
+  const text = read(ROOT, "crates/draw/parts/src/icons-license.txt");
+  return [{ name: "Tabler Icons", source: "https://github.com/tabler/tabler-icons", license: "MIT", text }];
+}
+
+/** @returns {Notice[]} */
 function ofNpmPackages() {
   return npmPackages().map(({ name, folder }) => {
     const { license, repository } = JSON.parse(read(folder, "package.json"));
@@ -131,6 +137,7 @@ const sections = [
   section("Rust crates in the WebAssembly module", ofOwnModule()),
   section("Code of other projects inside those crates", ofVendoredCode()),
   section("Fonts", ofFonts()),
+  section("Icons", ofIcons()),
   section("npm packages in the npm tarball, of which the site includes fflate", ofNpmPackages()),
   section("Rust crates in @resvg/resvg-wasm, which may have earlier versions of them", ofResvgModule()),
 ];

@@ -2,13 +2,10 @@
 
 use messages::decimal_separator;
 
-use crate::color::Tone;
 use crate::geometry::{Area, Point, mix, point};
 use crate::item::{Item, Motion};
 use crate::part::{Part, Shape, Span};
 
-/// The width and height of a token.
-const TOKEN: f32 = 10.0;
 /// A body whose width or height changes by less than this keeps its size.
 const RESIZE_MIN: f32 = 4.0;
 /// A part that cannot follow its body has faded out after this share of the body's change.
@@ -43,28 +40,6 @@ pub fn toward(item: &mut Item, other: &Item, motion: &Motion, weight: f32) {
         }
     }
     unmatched.iter_mut().for_each(|part| part.opacity *= (1.0 - weight / LEFT_BEHIND).max(0.0));
-}
-
-/// Shrinks an item `amount` of the way to a dot of this color.
-pub fn fold(item: &mut Item, tone: Tone, amount: f32) {
-    let Some((body, details)) = item.parts.split_first_mut() else { return };
-    match &mut body.shape {
-        Shape::Rect(area, _) => {
-            *area = Area::around(area.center(), mix(area.width, TOKEN, amount), mix(area.height, TOKEN, amount));
-        }
-        Shape::Circle(_, radius) | Shape::Diamond(_, radius) => *radius = mix(*radius, TOKEN * 0.65, amount),
-        _ => {}
-    }
-    if let Shape::Rect(area, radius) = &mut body.shape {
-        *radius = radius.min(area.height / 2.0);
-    }
-
-    // A dot in the pale color of a stored record would hardly be seen.
-    if amount > 0.5 {
-        body.fill = Some(tone.into());
-        body.stroke = None;
-    }
-    details.iter_mut().for_each(|part| part.opacity *= (1.0 - amount / LEFT_BEHIND).max(0.0));
 }
 
 /// Moves the number in a span `weight` of the way to that of `goal`, if they differ in nothing else.
@@ -108,6 +83,10 @@ fn morph(part: &mut Part, target: &Part, offset: Point, weight: f32) {
             let center = toward(area.center(), goal.center());
             *area = Area::around(center, mix(area.width, goal.width, weight), mix(area.height, goal.height, weight));
             *radius = mix(*radius, *goal_radius, weight);
+        }
+        (Shape::Outline(area, _), Shape::Outline(goal, _)) => {
+            let center = toward(area.center(), goal.center());
+            *area = Area::around(center, mix(area.width, goal.width, weight), mix(area.height, goal.height, weight));
         }
         (Shape::Circle(at, size), Shape::Circle(goal, goal_size))
         | (Shape::Diamond(at, size), Shape::Diamond(goal, goal_size))

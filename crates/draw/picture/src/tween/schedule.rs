@@ -58,7 +58,6 @@ impl Schedule {
                 Change::Stays(_) => AT_ONCE,
                 // It is part of a frame, so it appears at once, wherever it has got to.
                 Change::Enters(_) if is_delivered && item.is_moving => AT_ONCE,
-                _ if is_delivered && item.motion.token.is_some() => landing * (ARRIVAL + FADE / 2.0),
                 _ if item.motion.is_cause => AT_ONCE,
                 _ if is_delivered => landing * ARRIVAL,
                 Change::Travels(old, _) if has_moved(old, item) || has_sliding_text(old, item) => PUSHED,

@@ -26,14 +26,18 @@ pub struct FigureScenario {
     pub headline: Option<String>,
     pub lead: Option<String>,
     pub labels: BTreeMap<String, String>,
+    pub icons: BTreeMap<String, String>,
     pub warnings: Vec<Diagnostic>,
 }
 
 impl FigureScenario {
-    /// Fills in what an act leaves open. Only the labels apply in another view.
+    /// Fills in what an act leaves open. Only the labels and the icons apply in another view.
     pub(super) fn frame(&self, act: &mut Act) {
         for (name, label) in &self.labels {
             act.labels.entry(name.clone()).or_insert_with(|| label.clone());
+        }
+        for (name, icon) in &self.icons {
+            act.icons.entry(name.clone()).or_insert_with(|| icon.clone());
         }
         let view = act.view.get_or_insert_with(|| self.view.to_owned());
         if view != self.view {

@@ -44,6 +44,9 @@ pub struct LessonFile {
     /// Labels to show instead of client names, by client name.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
+    /// Icons to show instead of the letters of clients, by client name.
+    #[serde(default)]
+    pub icons: BTreeMap<String, String>,
     /// Changes to the scenario that apply when the lesson opens.
     #[serde(default)]
     pub settings: Settings,
@@ -100,9 +103,9 @@ impl LessonFile {
     pub(super) fn into_lesson(self, inline: Option<&Scenario>, shipped: Option<String>) -> Result<Lesson, InputError> {
         let scenario = inline.map(|scenario| scenario.name.clone()).or(shipped);
         self.check_layout(scenario.is_some())?;
-        let LessonFile { title, steps, view, focus, labels, settings, panels, hands_on, mut acts, .. } = self;
+        let LessonFile { title, steps, view, focus, labels, icons, settings, panels, hands_on, mut acts, .. } = self;
         if acts.is_empty() {
-            acts.push(Act { steps, labels, settings, panels, hands_on, ..Act::default() });
+            acts.push(Act { steps, labels, icons, settings, panels, hands_on, ..Act::default() });
         }
         let mut step_number = 0;
         for (number, act) in (1..).zip(&mut acts) {
@@ -153,6 +156,7 @@ impl LessonFile {
         let of_one_act = [
             ("step", !self.steps.is_empty()),
             ("labels", !self.labels.is_empty()),
+            ("icons", !self.icons.is_empty()),
             ("settings", self.settings != Settings::default()),
             ("panels", !self.panels.is_empty()),
             ("hands_on", self.hands_on),

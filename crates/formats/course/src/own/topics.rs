@@ -73,7 +73,7 @@ impl<'a> Topics<'a> {
                 ("console", Value::String(line)) => self.console_lines.push(line),
                 ("configs", configs) => self.configures_creation |= configs.get(AUTO_CREATE).is_some(),
                 // The keys of these maps are the author's names, and checks are ignored.
-                ("set" | "choices" | "labels" | "requires" | "settings" | "check", _) => {}
+                ("set" | "choices" | "labels" | "icons" | "requires" | "settings" | "check", _) => {}
                 _ => self.visit(value, &path),
             }
         }

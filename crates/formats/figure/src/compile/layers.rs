@@ -15,8 +15,10 @@ use crate::verbs::Role;
 const SPLIT_KEYS: &str = "split-keys";
 /// Every `sequence` figure has these layers, so that a whole run fits in one picture.
 const SEQUENCE_FORM: [&str; 2] = ["summary", "roles"];
-/// A `topic` figure has these whatever it lists.
-pub const OF_EVERY_TOPIC: [&str; 2] = ["values", "backlog"];
+/// A `topic` figure has this whatever it lists.
+pub const OF_EVERY_TOPIC: &str = "backlog";
+/// A figure has this if a consumer stays at a fixed offset.
+const POSITIONS: &str = "positions";
 /// In a `replication` figure, `isr` implies `history`.
 const ISR: &str = "isr";
 const HISTORY: &str = "history";
@@ -42,7 +44,11 @@ pub fn of(sides: &[Story]) -> Option<Vec<String>> {
         layers.extend(SEQUENCE_FORM.map(str::to_owned));
     }
     if sides[0].view_id() == "topic" {
-        layers.extend(OF_EVERY_TOPIC.map(str::to_owned));
+        layers.push(OF_EVERY_TOPIC.to_owned());
+    }
+    let has_resting_consumer = sides[0].consumers.iter().any(|consumer| consumer.options.of_consumer().rests());
+    if has_resting_consumer && matches!(sides[0].view_id(), "topic" | "overview") {
+        layers.push(POSITIONS.to_owned());
     }
     let has = |name: &str| layers.iter().any(|layer| layer == name);
     if has(ISR) && !has(HISTORY) {
@@ -74,7 +80,7 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
         "sequence" => vec![("followers", any(sets_acks))],
         "topic" => vec![
             ("replicas", any(mentions_brokers)),
-            ("flow", all(is_only_about_flow)),
+            ("offsets", any(is_about_commits)),
             ("no-lag", all(is_only_about_positions)),
         ],
         "producer" => vec![(BATCHES, any(is_about_batches) && all(has_few_queues))],
@@ -101,16 +107,12 @@ fn mentions_brokers(story: &Story) -> bool {
         || settings.any(|setting| is_one_of(&setting.name, "brokers racks replicas leader"))
 }
 
-/// Whether the figure only shows records being sent and read, so that consumer offsets are irrelevant.
-fn is_only_about_flow(story: &Story) -> bool {
-    let options = story.options.of_figure();
+/// Whether the figure says when consumers commit, or makes one go back to its committed offsets.
+fn is_about_commits(story: &Story) -> bool {
     let mut settings = story.consumers.iter().flat_map(|consumer| &consumer.options.0);
-    !story.acts.is_empty()
-        && story.played.is_none()
-        && options.at.or(options.until).is_none()
-        && listed(items(options.show), "offsets").is_empty()
-        && story.acts.iter().all(|act| act.is(actions::Verb::Send) || act.grows())
-        && settings.all(|it| is_one_of(&it.name, "name group members label topics assign assignor protocol to"))
+    let verbs = [actions::Verb::CommitOffsets, actions::Verb::Crash, actions::Verb::Restart, actions::Verb::Rewind];
+    settings.any(|setting| is_one_of(&setting.name, "commit committed enable.auto.commit auto.commit.interval.ms"))
+        || story.acts.iter().any(|act| act.role == Role::Consumer && verbs.iter().any(|verb| act.is(*verb)))
 }
 
 /// Whether the figure only shows consumers at fixed offsets, so that committed offsets are irrelevant.

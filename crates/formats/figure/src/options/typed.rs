@@ -87,6 +87,7 @@ pub struct ClientOptions<'a> {
     pub transactions: Option<Given<bool>>,
     pub coordinator: Option<u32>,
     pub label: Option<&'a str>,
+    pub icon: Option<&'a str>,
 }
 
 /// The options that apply only to producers.
@@ -283,6 +284,7 @@ impl Options {
                 "transactions" => client.transactions = setting.given(setting.is_on()),
                 "coordinator" => client.coordinator = Some(setting.small_number()),
                 "label" => client.label = Some(setting.text()),
+                "icon" => client.icon = Some(setting.text()),
                 _ => {}
             }
         }

@@ -219,7 +219,8 @@ pub(super) fn healthy(run: &RunFacts<'_>) -> Explanation {
         ConsumerState::Leaving => own.unprocessed_count() > 0,
         _ => false,
     };
-    let is_drawn = |own: &&ConsumerSnapshot| own.group().is_none_or(|group| run.scope.draws(&RunEntity::Group(group.clone())));
+    let is_drawn =
+        |own: &&ConsumerSnapshot| own.group().is_none_or(|group| run.scope.draws(&RunEntity::Group(group.clone())));
     let has_changes = run.snapshot.consumers.iter().filter(is_drawn).any(is_changing);
     if has_unread || has_unsent || has_changes || !troubles(run).is_empty() {
         explanation.is_provisional = true;

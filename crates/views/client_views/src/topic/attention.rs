@@ -3,28 +3,19 @@
 //! Priorities do not change as records arrive. A log counts as idle only if it is still empty at the latest simulated
 //! time.
 
-use engine::EventKind;
-use engine::group::GroupEvent;
 use moves::actions;
 use picture::ItemId;
 use viewkit::layout::{self, Priority};
 use viewkit::logs::{self, Log, Topic};
+use world::Rank;
 
 use super::model::{Consumer, Model, Producer};
-use super::{commits, producers, scale};
-
-/// The most consumers whose assignments are compared, and the most events that are searched for them.
-const COMPARED_MAX: usize = 16;
-const EVENTS_MAX: usize = 500;
+use super::{producer_status, scale};
 
 pub struct Attention<'a> {
     shared: layout::Attention,
     /// The name of the focused topic, and the number of the first partition to show.
     focus: Option<(&'a str, Option<u32>)>,
-    /// The consumers that a marker has just released. Their cards stay, so that their records can be seen to arrive.
-    released: Vec<ItemId>,
-    /// The consumers that have given up a partition, the latest first.
-    givers: Vec<&'a str>,
 }
 
 impl<'a> Attention<'a> {
@@ -33,15 +24,15 @@ impl<'a> Attention<'a> {
         let shared = layout::Attention::new(&model.input).with_partitions(model.moved.partitions());
         let focus = subject.focus.as_deref().map(|focus| focus.trim_end_matches(scale::SUFFIX));
         let focus = focus.and_then(|focus| logs::focused_topic(model.run.last, focus));
-        Attention { shared, focus, released: commits::released_consumers(model), givers: givers(model) }
+        Attention { shared, focus }
     }
 
     /// See [`layout::Attention::rank`].
     pub fn rank(&self, id: &ItemId) -> Option<u8> {
-        self.shared.rank(id).or(self.released.contains(id).then_some(u8::MAX))
+        self.shared.rank(id)
     }
 
-    pub fn topic(&self, topic: &Topic<'_>, logs: &[Log<'_>]) -> Priority {
+    fn topic(&self, topic: &Topic<'_>, logs: &[Log<'_>]) -> Priority {
         match self.rank(&ItemId::topic(topic.name)) {
             _ if self.focus.is_some_and(|(name, _)| name == topic.name) => Priority::Touched { rank: 0 },
             Some(rank) => Priority::Touched { rank },
@@ -50,7 +41,8 @@ impl<'a> Attention<'a> {
     }
 
     /// Returns the priority of each of a topic's logs. A topic that the user interacted with shows at least one log.
-    pub fn lanes(&self, topic: Priority, logs: &[Log<'_>]) -> Vec<Priority> {
+    pub fn lanes(&self, topic: &Topic<'_>, logs: &[Log<'_>]) -> Vec<Priority> {
+        let topic = self.topic(topic, logs);
         let first_used = logs.iter().find(|log| log.final_end > 0).map(|log| log.number);
         let of_log = |log: &Log<'_>| {
             let page = self.focus.filter(|(name, _)| *name == log.topic).and_then(|(_, first)| first);
@@ -76,7 +68,7 @@ impl<'a> Attention<'a> {
         match self.rank(&ItemId::producer(producer.name)) {
             _ if model.is_focused(producer.name) => Priority::Touched { rank: 0 },
             Some(rank) => Priority::Touched { rank },
-            None => idle_if(producer.now.is_some_and(producers::has_ended)),
+            None => idle_if(producer.now.is_some_and(producer_status::has_ended)),
         }
     }
 
@@ -93,16 +85,13 @@ impl<'a> Attention<'a> {
         }
     }
 
-    pub fn consumer(&self, model: &Model<'_>, consumer: &Consumer<'_>, group: Priority) -> Priority {
-        let giver = self.givers.iter().position(|name| *name == consumer.name);
+    pub fn consumer(&self, model: &Model<'_>, consumer: &Consumer<'_>, group: Priority, has_given: bool) -> Priority {
         match self.rank(&ItemId::consumer(consumer.name)) {
             _ if model.is_focused(consumer.name) => Priority::Touched { rank: 0 },
             Some(rank) => Priority::Touched { rank },
             None if self.stands_for_group(model, consumer) => Priority::Touched { rank: 0 },
-            // The member that has given up a partition is the other half of a rebalance. The latest rebalance leads.
-            None if matches!(group, Priority::Preferred { .. }) && giver.is_some() => {
-                Priority::Touched { rank: u8::MAX - (COMPARED_MAX - giver.unwrap_or_default()) as u8 }
-            }
+            // The member that has given up a partition is the other half of a rebalance.
+            None if matches!(group, Priority::Preferred { .. }) && has_given => Priority::Touched { rank: u8::MAX },
             // A crashed member stays relevant, because it blocks its partitions until its session expires.
             None if consumer.wait.is_some() => group,
             None if consumer.now.is_some_and(actions::has_ended) => Priority::Idle,
@@ -110,49 +99,31 @@ impl<'a> Attention<'a> {
         }
     }
 
-    /// Whether a consumer is the one card that the overview's focused group shows if no member has attention.
+    /// Whether a consumer is the one member that a focused group shows if no member has attention.
     fn stands_for_group(&self, model: &Model<'_>, consumer: &Consumer<'_>) -> bool {
         let mut members = model.consumers.iter().filter(|other| other.reader == consumer.reader);
-        model.layers.whole_system
-            && consumer.group.is_some_and(|group| model.is_focused(group))
+        consumer.group.is_some_and(|group| model.is_focused(group))
             && members.clone().next().is_some_and(|first| first.name == consumer.name)
             && members.all(|member| self.rank(&ItemId::consumer(member.name)).is_none())
     }
 }
 
-/// Returns the consumers that have given up a partition, the one that did so last first.
-fn givers<'a>(model: &Model<'a>) -> Vec<&'a str> {
-    // In a large group, nearly all cards are folded anyway.
-    if model.consumers.len() > COMPARED_MAX {
-        return Vec::new();
-    }
-    let with_age = |consumer: &Consumer<'a>| Some((events_since_giving_up(model, consumer.name)?, consumer.name));
-    let mut givers = Vec::from_iter(model.consumers.iter().filter_map(with_age));
-    givers.sort_by_cached_key(|(age, _)| *age as u32);
-    givers.into_iter().map(|(_, name)| name).collect()
-}
-
-/// Returns `None` unless a consumer's latest assignment lacks a partition of the one before. An eager rebalance revokes
-/// everything in between, and a cooperative one assigns twice, so empty and repeated assignments do not count.
-fn events_since_giving_up(model: &Model<'_>, name: &str) -> Option<usize> {
-    let recent = model.run.past.iter().rev().take(EVENTS_MAX).enumerate();
-    let mut assignments = recent.filter_map(|(age, event)| match &event.kind {
-        EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if **consumer == *name => {
-            Some((age, owned))
-        }
-        _ => None,
-    });
-    let (mut since, latest) = assignments.next()?;
-    for (age, owned) in assignments {
-        if owned == latest {
-            since = age;
-        } else if !owned.is_empty() {
-            return owned.iter().any(|partition| !latest.contains(partition)).then_some(since);
-        }
-    }
-    None
-}
-
 fn idle_if(is_idle: bool) -> Priority {
     if is_idle { Priority::Idle } else { Priority::Normal }
+}
+
+/// Turns priorities into ranks. Only the first `count_max` things get one, so that the others need no description.
+pub fn ranks(priorities: &[Priority], count_max: usize) -> Vec<Rank> {
+    let rank = |priority: &Priority| match *priority {
+        Priority::Touched { rank } => Some(u16::from(rank)),
+        Priority::Preferred { rank } => Some(256 + u16::from(rank)),
+        Priority::Normal => Some(512),
+        Priority::Idle => Some(513),
+        Priority::Folded => None,
+    };
+    let mut ranks = Vec::from_iter(priorities.iter().map(rank));
+    let mut places = Vec::from_iter((0..ranks.len()).filter(|place| ranks[*place].is_some()));
+    places.sort_by_cached_key(|place| ranks[*place]);
+    places.into_iter().skip(count_max).for_each(|place| ranks[place] = None);
+    ranks
 }

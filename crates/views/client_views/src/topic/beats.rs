@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use engine::event::{RecordId, TopicPartition};
 use engine::group::{ClientMemberState, GroupEvent, RemovalReason};
 use engine::share::ShareEvent;
-use engine::transaction::{MarkerKind, TransactionEvent};
+use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Command, Event, EventKind, NodeId};
 use messages::{tr, trn};
 use picture::Tone;
@@ -14,8 +14,8 @@ use viewkit::{Beat, Milestone, Trace};
 use super::hashing::READABLE_PER_SECOND;
 use super::in_view::topics_in_view;
 use super::layers::Layers;
-use super::producers::missed_response;
-use super::{commits, incidents, milestones};
+use super::producer_status::missed_response;
+use super::{bookmarks, incidents, milestones};
 
 /// Events less than this many microseconds apart can be one motion.
 const TOGETHER: u64 = 20_000;
@@ -52,7 +52,7 @@ pub fn keeps(event: &Event) -> bool {
     // Other events are kept if they can change a client, a broker, a topic or a group.
     incidents::of(event).is_some()
         || missed_response(event).is_some()
-        || commits::is_decision(event)
+        || is_decision(event)
         || matches!(
             &event.kind,
             Kind::TopicCreated { .. }
@@ -86,6 +86,14 @@ pub fn keeps(event: &Event) -> bool {
                         | ShareEvent::ShareStartOffsetMoved { .. }
                 )
         )
+}
+
+/// Whether a coordinator has just decided how a transaction ends.
+fn is_decision(event: &Event) -> bool {
+    let EventKind::Transaction(TransactionEvent::TransactionStateLogged { state, .. }) = &event.kind else {
+        return false;
+    };
+    matches!(state, TransactionState::PrepareCommit | TransactionState::PrepareAbort)
 }
 
 fn second_of(event: &Event) -> u64 {
@@ -132,7 +140,7 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
     let topics = topics_in_view(trace.scenario, trace.last, trace.subject, layers, trace.touched);
     let mut seen = Seen::default();
     for event in trace.events {
-        if layers.hashing && matches!(event.kind, EventKind::RecordPartitioned { .. }) {
+        if layers.dial && matches!(event.kind, EventKind::RecordPartitioned { .. }) {
             *seen.sends.entry(second_of(event)).or_default() += 1;
         }
         if let EventKind::BatchAppended { batch, .. } = &event.kind {
@@ -143,7 +151,7 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
     let mut beats = Vec::new();
     let mut current: Option<(u64, Motion)> = None;
     for event in trace.events {
-        if !layers.whole_system && partition_of(event).is_some_and(|partition| !topics.contains(&&*partition.topic)) {
+        if !layers.all_topics && partition_of(event).is_some_and(|partition| !topics.contains(&&*partition.topic)) {
             continue;
         }
         let Some((motion, key_moment)) = seen.motion(event, trace, layers) else { continue };
@@ -162,12 +170,8 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
         let millis = match motion {
             // Nothing travels, and the record's mark changes only at the end of the beat.
             Motion::Change if matches!(event.kind, EventKind::Share(ShareEvent::RecordsAcknowledged { .. })) => 350,
-            Motion::Write | Motion::Change => 600,
-            Motion::Request => 750,
-            Motion::Hash => 500,
-            // Without tracks, a read moves little.
-            Motion::Read if !layers.tracks => 300,
-            Motion::Read => 550,
+            Motion::Hash | Motion::Read | Motion::Change => 600,
+            Motion::Write | Motion::Request => 750,
             Motion::Marker | Motion::Revoke | Motion::Assign | Motion::Jump => 900,
         };
         beats.push(Beat { key_moment, ..Beat::at(event, millis).joined(is_joined) });
@@ -185,14 +189,14 @@ impl<'a> Seen<'a> {
             self.timed_out.remove(&**consumer);
         }
 
-        // Layers add motions for hashes, transaction markers and assignments. Commits are visible only on tracks.
+        // Layers add motions for hashes, transaction markers and assignments. A commit needs its bookmark.
         match &event.kind {
             EventKind::RecordPartitioned { .. }
                 if self.sends.get(&second_of(event)).is_some_and(|count| *count <= READABLE_PER_SECOND) =>
             {
                 Some((Motion::Hash, None))
             }
-            _ if commits::is_decision(event) => layers.transactions.then_some((Motion::Request, None)),
+            _ if is_decision(event) => layers.transactions.then_some((Motion::Request, None)),
             EventKind::Transaction(TransactionEvent::MarkerAppended { marker, .. }) if layers.transactions => {
                 let (word, tone) = if *marker == MarkerKind::Commit {
                     (tr!("Commit" as "end of a transaction"), Tone::Good)
@@ -201,7 +205,7 @@ impl<'a> Seen<'a> {
                 };
                 Some((Motion::Marker, Some(Milestone::new(word, tone))))
             }
-            EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if layers.whole_system => {
+            EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if layers.handovers => {
                 let before = self.owned.insert(consumer, owned);
                 let sentence = trn!(
                     partitions = owned.len(),
@@ -214,7 +218,11 @@ impl<'a> Seen<'a> {
                 let motion = if has_gained { (Motion::Assign, Some(milestone)) } else { (Motion::Revoke, None) };
                 (before != Some(owned)).then_some(motion)
             }
-            EventKind::Group(GroupEvent::OffsetsCommitted { .. }) if !layers.tracks => None,
+            EventKind::Group(GroupEvent::OffsetsCommitted { .. })
+                if !bookmarks::shows_commits(trace.subject, layers) =>
+            {
+                None
+            }
             _ => self.usual_motion(event, trace, layers),
         }
     }
@@ -321,7 +329,7 @@ fn is_visible(command: &Command) -> bool {
 /// Whether a card confirms a command, whose effect may come much later.
 fn is_confirmed(command: &Command, layers: Layers) -> bool {
     use Command::{ResumeWorkload, SeekToBeginning, SeekToEnd, SetWorkload};
-    (layers.whole_system
+    (layers.all_topics
         && matches!(command, SeekToBeginning { .. } | SeekToEnd { .. } | SetWorkload { .. } | ResumeWorkload { .. }))
         || matches!(command, Command::Close { .. } | Command::FetchOnce { .. } | Command::DropResponse { .. })
 }

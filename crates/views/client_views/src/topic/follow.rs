@@ -6,40 +6,27 @@ use engine::snapshot::ProducerSnapshot;
 use engine::{Command, Event};
 use messages::{list, tr};
 use moves::actions;
-use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone};
+use parts::frame::Frame;
+use parts::record::Record as Tile;
+use picture::marks::KeyStyle;
+use picture::{Area, Icon, Item, ItemId, Picture, Point, Text, Tone};
 use viewkit::logs;
 use viewkit::{Font, Run, font_size, gap, names};
+use world::Plan;
 
-use super::layout::Layout;
 use super::model::{Consumer, Model};
 use super::words;
 
 /// Limits for the row that shows the read order: the minimum width of a record and the maximum record count.
 const CHIP_MIN: f32 = 40.0;
 const CHIPS_MAX: usize = LISTED_MAX;
-/// The maximum label width. A record with a longer label shows only its number.
-const LABEL_MAX: f32 = 84.0;
 
-/// The height of one row that shows the read order, and its height in a low picture.
-const ROW: f32 = 60.0;
-const LOW_ROW: f32 = 46.0;
-
-/// Whether records are followed in a run in which no record has a key. Only their values tell such records apart.
-pub fn is_keyless(model: &Model<'_>) -> bool {
-    model.followed.is_some() && model.run.keys.is_empty()
-}
+/// The height of one row that shows the read order.
+const ROW: f32 = 58.0;
 
 /// Returns the name under which the user can select all records with this key.
 pub fn name(key: Option<&str>) -> String {
     key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string())
-}
-
-/// The width of the longest label among the first records, at a font size of 12 px.
-pub fn label_width(followed: &Followed<'_>) -> f32 {
-    let firsts = (1..=CHIPS_MAX).zip(&followed.records);
-    let widths = firsts.map(|(number, record)| Font::SMALL_BOLD.width(&wordings(record, number)[0]));
-    widths.filter(|width| *width <= LABEL_MAX).fold(0.0, f32::max)
 }
 
 /// The label of the key, or of the producer.
@@ -68,21 +55,12 @@ fn read_by<'a>(model: &Model<'a>, group: Option<&str>, future: &'a [Event]) -> V
     model.followed.as_ref().map(arrivals).unwrap_or_default()
 }
 
-fn wordings(record: &Record, number: usize) -> [String; 5] {
+/// The wordings of a followed record: its number, and also its value if that fits.
+pub fn wordings(record: &Record, number: usize) -> Vec<String> {
     let value = logs::described_value(record).unwrap_or("null".to_owned());
     let value: String = value.chars().take(24).filter(|sign| !sign.is_control()).collect();
-    [
-        format!("#{number}: {value}").trim_end_matches([' ', ':']).to_owned(),
-        format!("#{number} {value}"),
-        format!("#{number} {}…", String::from_iter(value.chars().take(3))),
-        format!("#{number}"),
-        number.to_string(),
-    ]
-}
-
-/// Returns a followed record's number, and also its value if that fits.
-pub fn label(record: &Record, number: usize, size: f32, room: f32) -> String {
-    Font::bold(size).choose(&wordings(record, number), room - 4.0)
+    let words = if logs::has_own_value(record) { &value } else { logs::key_of(record).unwrap_or(&value) };
+    vec![format!("#{number} {words}").trim_end().to_owned(), format!("#{number}"), number.to_string()]
 }
 
 /// Returns the key of these records if they all have the same key.
@@ -115,11 +93,9 @@ fn listed_groups<'a>(model: &Model<'a>) -> Vec<Option<&'a str>> {
     groups
 }
 
-/// Returns the total height of the rows that list the records in read order, or `None` if there are no such rows.
-pub fn rows_height(model: &Model<'_>, is_roomy: bool) -> Option<f32> {
-    let count = listed_groups(model).len();
-    let pitch = if is_roomy { ROW } else { LOW_ROW } + gap::SMALL;
-    (count > 0).then_some(pitch * count as f32 - gap::SMALL)
+/// Returns the total height of the rows that list the records in read order.
+pub fn rows_height(model: &Model<'_>) -> f32 {
+    ((ROW + gap::SMALL) * listed_groups(model).len() as f32 - gap::SMALL).max(0.0)
 }
 
 /// Returns the name for a group's row, unless all consumers belong to that group.
@@ -133,22 +109,20 @@ fn reader_name(model: &Model<'_>, group: Option<&str>) -> Option<String> {
 }
 
 /// Draws the order in which each group read the followed records.
-pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
+pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, plan: &Plan<'_>) {
     let Some(followed) = &model.followed else { return };
     let style = style(followed, model.run);
-    let key = title(followed, model);
-    picture.explain(Swatch::Filled, style.tone, tr!("{key}, numbered in the order sent"));
-    logs::keep_name(picture, &name(followed.key), layout.heading(), style.tone);
-    let Some(area) = layout.arrivals else { return logs::keep_name(picture, "received", layout.logs, style.tone) };
+    logs::keep_name(picture, &name(followed.key), plan.logs(), style.tone);
+    let Some(area) = plan.footer else { return logs::keep_name(picture, "received", plan.logs(), style.tone) };
     let groups = listed_groups(model);
     for (place, &group) in groups.iter().enumerate() {
         let row = area.row(place, groups.len(), gap::SMALL);
-        draw_row(picture, model, layout, group, row);
+        draw_row(picture, model, plan, group, row);
     }
 }
 
 /// Draws the followed records in the order in which a group read them, and says whether that matches the send order.
-fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, group: Option<&str>, area: Area) {
+fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, plan: &Plan<'_>, group: Option<&str>, area: Area) {
     let Some(followed) = &model.followed else { return };
     let style = style(followed, model.run);
     let key = title(followed, model);
@@ -157,7 +131,7 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, g
     let numbers = latest_numbers(&arrivals);
 
     // The verdict names the most serious fault. A gap in the numbers is only a warning.
-    let (head, row) = area.inset(8.0, 4.0).split_top(16.0, gap::TIGHT);
+    let (head, row) = area.inset(12.0, 4.0).split_top(17.0, 6.0);
     let (verdict, tone) = match (faults.iter().flatten().max().copied(), arrivals.first().zip(arrivals.last())) {
         (Some(Fault::Duplicate), _) => (tr!("Duplicates"), Tone::Bad),
         (Some(Fault::OutOfOrder), _) => (tr!("Out of order"), Tone::Bad),
@@ -172,7 +146,7 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, g
     let id = if is_first { "received".to_owned() } else { format!("received-by:{}", group.unwrap_or_default()) };
     let title = row_title(model, followed, group, &arrivals, head.at(0.0, 0.5));
     let title = title.fit(head.width - (outcome.width() + gap::SMALL).max(100.0));
-    let item = Item::new(&id).with(marks::card(area)).with(title);
+    let item = Item::new(&id).with(Frame::default().outline(area)).with(title);
     let item = item.with(outcome).named(&id, style.tone);
     picture.add(item.label(tr!("Records of {key} as they were read: {numbers}. {verdict}")));
 
@@ -186,19 +160,13 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, g
     let shown = arrivals.iter().zip(faults).skip(arrivals.len().saturating_sub(slots));
     for (place, (read, fault)) in shown.enumerate() {
         let slot = row.column(place, slots, 5.0);
-        let size = if slot.height >= 26.0 { font_size::BODY } else { font_size::SMALL };
-        let own = layout.contents.filter(|contents| !contents.has_values).map(|it| it.label(model, read.record));
-        let words = match own {
-            Some(own) => Font::bold(size).choose(&[own, format!("#{}", read.number)], slot.width - 4.0),
-            None => label(read.record, read.number, size, slot.width),
-        };
-        let mut chip = marks::key_chip(slot, &words, style, size, Emphasis::Edged);
-        if fault.is_some() {
-            chip[0] = Part::rect(slot, 3.0).fill(Tone::Bad.shade(Shade::Wash)).stroke(Tone::Bad, 2.0);
-        }
-        let source = layout.lane(&read.partition.topic, read.partition.partition).map(|lane| lane.slot(read.offset));
-        let item = Item::new(format!("received:{}:{}", read.event, read.offset)).with_all(chip);
-        picture.add(item.enters_from(source.unwrap_or(layout.logs).center()));
+        let sign = fault.map(|_| (Icon::Alert, Tone::Bad));
+        let tile = Tile { key: wordings(read.record, read.number), sign, ..Tile::new("", style) };
+        let lane =
+            model.place_of_topic(&read.partition.topic).and_then(|topic| plan.lane((topic, read.partition.partition)));
+        let source = lane.map_or(plan.logs(), |lane| lane.row.place(read.offset));
+        let item = Item::new(format!("received:{}:{}", read.event, read.offset)).with_all(tile.parts(slot));
+        picture.add(item.enters_from(source.center()).floating());
     }
 }
 
@@ -230,23 +198,4 @@ fn row_title<'a>(
         _ => Font::SMALL.text(at, before).then(name).size(font_size::BODY).bold(),
     };
     text.tone(style(followed, model.run).tone).then(after).size(font_size::SMALL)
-}
-
-/// Draws a frame around the records at the selected offset.
-pub fn draw_offset(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let Some(offset) = model.selected_offset() else { return };
-    let lanes = layout.lanes.iter().filter(|lane| (lane.first()..lane.log.end).contains(&offset));
-    let mut frames: Vec<Area> = Vec::new();
-    for frame in lanes.map(|lane| lane.frame(offset..offset + 1)) {
-        match frames.last_mut().filter(|above| above.x == frame.x) {
-            Some(above) => *above = above.union(frame),
-            None => frames.push(frame),
-        }
-    }
-    let frame = |area: Area| Part::rect(area, 9.0).fill(Tone::Accent.shade(Shade::Wash)).stroke(Tone::Accent, 2.0);
-    let id = format!("offset:{offset}");
-    let item = Item::new(&id).with_all(frames.iter().copied().map(frame)).named(&id, Tone::Accent);
-    if !frames.is_empty() {
-        picture.add(item.label(tr!("The records at offset {offset}")).cause());
-    }
 }

@@ -1,192 +1,106 @@
-//! Draws a callout beside a producer's connection that shows how a record's key is hashed to a partition.
+//! Words how a producer's partitioner has placed its latest record.
 
 use engine::event::Decision;
-use engine::snapshot::ClientProcess;
 use engine::{Duration, Event};
 use keymap::descriptions::hash_function;
 use messages::tr;
-use partitioner::{Explanation, SignRule};
-use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, point};
+use partitioner::SignRule;
+use picture::{Item, Tone};
 use viewkit::events::{self, Sent};
-use viewkit::labels::Space;
-use viewkit::layout::Extent;
-use viewkit::{Font, font_size, gap, logs};
+use viewkit::logs;
+use world::Dial;
 
-use super::layout::Layout;
 use super::model::Model;
-use super::routes::{self, CHIP};
 
-/// The gap between the producers and the logs: `ROW` in the stacked layout, `COLUMN` in the side-by-side layout.
-pub const ROW: f32 = 42.0;
-pub const COLUMN: Extent = Extent::new(132.0, 196.0);
-/// Distances in the compact layout. `FOOT` is the space below a producer's box (card). `DROP` is the distance from the
-/// card down to the horizontal line that leads to the logs.
-pub const FOOT: f32 = 2.0 * DROP + HEIGHT;
-pub const DROP: f32 = 16.0;
-/// The width reserved for the vertical lines beside the logs.
-const TRUNKS: f32 = 24.0;
-/// The highest record rate at which a user can still read the callout for each record.
+/// The highest record rate at which a user can still read the calculation for each record.
 pub const READABLE_PER_SECOND: usize = 6;
-const HEIGHT: f32 = 36.0;
-const BYTES_LINE: f32 = 16.0;
-const WIDTH: f32 = 164.0;
-/// The width that a callout keeps in the row above the logs, beside a record with a long key.
-const ROW_CALLOUT_MIN: f32 = 220.0;
 /// The maximum number of past events to search for a producer's records.
 const EVENTS_MAX: usize = 4_000;
+/// A longer key is cut, so that the calculation stays whole.
+const KEY_LETTERS_MAX: usize = 10;
 
-/// A callout with two lines. Each line has alternative texts, longest first.
-struct Callout {
-    lines: [Vec<String>; 2],
-    /// The wordings of a line above them, with the bytes that are hashed. Empty unless its layer is on.
-    bytes: Vec<String>,
-    /// Fallback texts for a callout that is too narrow for the hash value, longest first.
-    briefs: Vec<[String; 2]>,
-    tone: Tone,
-    /// The index of the record's producer in the model.
-    producer: Option<usize>,
+/// A producer's dial, with the calculation for its latest record.
+pub fn dial(model: &Model<'_>, producer: &str) -> Dial {
+    let count = if model.layers.hash_steps { 3 } else { 2 };
+    let item = Item::new(format!("hash:{producer}"));
+    let mut dial = Dial { item, decision: None, lines: vec![Vec::new(); count], brief: Vec::new(), tone: Tone::Dim };
+    let Some(send) = shown_send(model, producer) else {
+        return Dial { item: dial.item.named("hash", Tone::Ink), ..dial };
+    };
+
+    let key = logs::key_of(send.record);
+    let style = model.run.keys.of(key);
+    let [call, result] = calculation(model, &send);
+    dial.item = dial.item.named("hash", style.tone).label(tr!("{label}: {value}", label = call[0], value = result[0]));
+    dial.tone = style.tone;
+
+    // The needle points for as long as the record is on its way.
+    let is_waiting = model.bundles.iter().any(|bundle| bundle.producer == producer);
+    let is_landing =
+        model.input.cue.is_some() && model.input.now <= send.event.moment.time + Duration::from_millis(100);
+    let lane = model.place_of_topic(&send.partition.topic).map(|topic| (topic, send.partition.partition));
+    dial.decision = lane.filter(|_| is_waiting || is_landing || model.selected_key() == key).map(|lane| (style, lane));
+
+    // The plain form leaves out the function's name and the number.
+    let skipped = usize::from(!model.layers.hash_steps && matches!(send.decision, Decision::Hashed { .. }));
+    let [call, result] = [call, result].map(|mut wordings| wordings.split_off(skipped.min(wordings.len() - 1)));
+    dial.brief = call.iter().take(1).map(|call| format!("{call} {}", result[0])).chain(result.clone()).collect();
+    let is_hashed = matches!(send.decision, Decision::Hashed { .. });
+    let bytes = send.record.key.as_ref().filter(|_| is_hashed).map(|bytes| key_bytes(bytes)).unwrap_or_default();
+    dial.lines = [bytes, call, result][3 - count..].to_vec();
+    dial
 }
 
-/// The width of a callout in the column between the producers and the logs.
-pub fn width_in(column: Area) -> f32 {
-    WIDTH.min(column.width - TRUNKS)
-}
-
-/// The width of a record that waits in the row above the logs. It shows its whole key if the callout can spare the room.
-pub fn chip_width(row_width: f32, key_width: f32) -> f32 {
-    let spare = row_width - gap::LARGE - ROW_CALLOUT_MIN;
-    (key_width + gap::LARGE).min(spare).max(CHIP)
-}
-
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space: &mut Space) {
-    let Some(room) = layout.hashing else { return };
+/// The latest record, or that of the selected key if records arrive too fast to read.
+fn shown_send<'a>(model: &Model<'a>, producer: &str) -> Option<Sent<'a>> {
     // An open card has the hash of its own record, and the latest record's hash would be mistaken for that.
     if model.input.subject.path.is_some() {
-        return;
+        return None;
     }
-    if !layout.is_beside {
-        let row = room.split_left(layout.hash_chip_width, gap::LARGE).1;
-        let area = Area { width: row.width.min(WIDTH + 110.0), ..row.inset(0.0, (ROW - HEIGHT) / 2.0) };
-        let Some(mut latest) = callout(model, None).filter(|it| !it.is_of_crashed(model)) else { return };
-        // A record whose topic is gone waits in this row too.
-        if picture.items.iter().any(|item| item.id.starts_with("record:") && item.bounds().overlaps(area)) {
-            return;
-        }
-        // All producers share this row, so include the producer's name.
-        if model.producers.len() > 1
-            && let Some(place) = latest.producer
-        {
-            let titled = tr!(
-                "{label}: {value}",
-                label = model.input.subject.label(model.producers[place].name),
-                value = latest.lines[0][0]
-            );
-            latest.lines[0].insert(0, titled);
-        }
-        return picture.add(latest.item("hash".to_owned(), area));
-    }
-
-    let cards = layout.producers.shown.iter().filter(|(_, card)| !layout.is_of_consumer(*card));
-    // If the cards are close together, they share one callout so that it does not cover other producers' lines.
-    let is_shared = !layout.is_compact && cards.clone().any(|(_, card)| card.height < HEIGHT + 30.0);
-    let callouts = if is_shared {
-        Vec::from_iter(callout(model, None))
-    } else {
-        cards.filter_map(|(place, _)| callout(model, Some(*place))).collect()
-    };
-
-    // Place each callout above its producer's wire, or below the wire if that space is taken.
-    for callout in callouts {
-        let place = callout.producer.unwrap_or(0);
-        let Some(card) = layout.producers.of(place).filter(|card| !layout.is_of_consumer(*card)) else { continue };
-        // A crashed producer has no wire for the callout to stand on.
-        if callout.is_of_crashed(model) {
-            continue;
-        }
-        let chip = routes::waiting_place(layout, card, card);
-        let width = if layout.is_compact { card.width } else { width_in(room) };
-        let above = |height: f32| Area::around(point(chip.center().x, chip.y - 2.0 - height / 2.0), width, height);
-        let below = Area { y: chip.bottom() + 2.0, ..above(HEIGHT) };
-        let mut places = Vec::new();
-        if !layout.is_compact {
-            let has_bytes = !callout.bytes.is_empty() && !is_shared;
-            places.extend(has_bytes.then(|| above(HEIGHT + BYTES_LINE)));
-            places.push(above(HEIGHT));
-        }
-        places.push(below);
-        let Some(area) = space.place(places) else { continue };
-        let edge = area.at(0.5, if area == below { 0.0 } else { 1.0 });
-        let wire = if layout.is_compact { routes::outlet(layout, card) } else { chip.center() };
-        let stem = Part::line([edge, wire], callout.tone.shade(Shade::Vivid), 1.0);
-        picture.add(callout.item(format!("hash:{}", model.producers[place].name), area).with(stem));
-    }
-}
-
-/// Returns the callout for the latest record, or for the selected key if records arrive too fast to read.
-fn callout(model: &Model<'_>, only: Option<usize>) -> Option<Callout> {
-    let is_wanted = |sender: &str| only.is_none_or(|place| model.producers[place].name == sender);
     let is_past = |event: &&Event| model.input.cue.is_none_or(|cue| event.index <= cue.event);
     let recent = model.run.past.iter().rev().take(EVENTS_MAX).filter(is_past);
-    let mut sends = recent.filter_map(events::sent).filter(|sent| is_wanted(sent.producer));
+    let mut sends = recent.filter_map(events::sent).filter(|sent| sent.producer == producer);
     let is_recent = |send: Sent<'_>| model.input.now <= send.event.moment.time + Duration::from_secs(1);
-    if !sends.clone().nth(READABLE_PER_SECOND).is_some_and(is_recent) {
-        return sends.next().map(|send| Callout::of(model, &send));
+    let is_playing = model.input.cue.is_some() || model.selected_key().is_some();
+    if !is_playing || !sends.clone().nth(READABLE_PER_SECOND).is_some_and(is_recent) {
+        return sends.next();
     }
-    let Some(key) = model.selected_key() else {
-        // Translators: Two lines of at most 24 characters.
-        let hint = tr!("Select a record\nto see its hash");
-        let (first, second) = hint.split_once('\n').unwrap_or((hint, ""));
-        let lines = [first, second].map(|line| vec![line.to_owned()]);
-        return Some(Callout { lines, bytes: Vec::new(), briefs: Vec::new(), tone: Tone::Dim, producer: only });
-    };
-    sends.find(|send| logs::key_of(send.record) == Some(key)).map(|send| Callout::of(model, &send))
+    let key = model.selected_key()?;
+    sends.find(|send| logs::key_of(send.record) == Some(key))
 }
 
-impl Callout {
-    fn of(model: &Model<'_>, send: &Sent<'_>) -> Callout {
-        let key = logs::key_of(send.record);
-        let label = font::fit(logs::key_label(key), font_size::SMALL, Face::Sans, 80.0);
-        let partition = model.run.partition_name(&send.partition.topic, send.partition.partition);
-        let unhashed = |reason: String| [vec![reason, tr!("Not hashed").to_owned()], vec![tr!("To {partition}")]];
-        let lines = match send.decision {
-            Decision::Explicit => Some(unhashed(tr!("Set explicitly").to_owned())),
-            Decision::Hashed { explanation } => arithmetic(&label, explanation),
-            Decision::Keyless { .. } => None,
-        };
-        let lines = lines.unwrap_or_else(|| {
-            unhashed(key.map_or(tr!("No key to hash").to_owned(), |_| tr!("{key} is not hashed", key = label)))
-        });
-        let producer = model.place_of_producer(send.producer);
-        let is_hashed = matches!(send.decision, Decision::Hashed { .. });
-        let bytes = match &send.record.key {
-            Some(bytes) if is_hashed && model.layers.key_bytes => key_bytes(bytes),
-            _ => Vec::new(),
-        };
-        let briefs = brief_arithmetic(&label, send.decision);
-        Callout { lines, bytes, briefs, tone: model.key_style(key).tone, producer }
-    }
+/// The wordings of two lines, such as "murmur2(carol)" and "1951417749 mod 3 = 0", the longest first.
+fn calculation(model: &Model<'_>, send: &Sent<'_>) -> [Vec<String>; 2] {
+    let whole = logs::key_label(logs::key_of(send.record));
+    let cut = whole.char_indices().nth(KEY_LETTERS_MAX).map(|(end, _)| format!("{}…", &whole[..end]));
+    let key = cut.as_deref().unwrap_or(whole);
+    let partition = model.run.partition_name(&send.partition.topic, send.partition.partition);
+    let unhashed = |reason: String| [vec![reason, tr!("Not hashed").to_owned()], vec![tr!("To {partition}")]];
+    let (hashed, count) = match send.decision {
+        Decision::Hashed { explanation } => match &explanation.decision {
+            partitioner::Decision::Hashed(hashed) => (hashed, explanation.partitions),
+            _ => return unhashed(tr!("{key} is not hashed")),
+        },
+        Decision::Explicit => return unhashed(tr!("Set explicitly").to_owned()),
+        Decision::Keyless { .. } if send.record.key.is_none() => return unhashed(tr!("No key to hash").to_owned()),
+        Decision::Keyless { .. } => return unhashed(tr!("{key} is not hashed")),
+    };
 
-    fn is_of_crashed(&self, model: &Model<'_>) -> bool {
-        let producer = model.producers.get(self.producer.unwrap_or(0)).and_then(|producer| producer.now);
-        producer.is_some_and(|now| now.process == ClientProcess::Crashed)
-    }
+    // Translators: Stands for a hash value in a formula such as "hash mod 3 = 1". There is little room.
+    let hash = tr!("hash" as "formula");
+    let function = hash_function(hashed.function);
 
-    fn item(&self, id: String, area: Area) -> Item {
-        let fitting = self.briefs.iter().find(|lines| Font::SMALL.widest(*lines) <= area.width);
-        // If nothing fits, truncate the key and keep the calculation.
-        let brief = if area.width < WIDTH { fitting.or(self.briefs.get(1)) } else { None };
-        let lines = brief.map_or_else(|| self.lines.clone(), |lines| lines.clone().map(|line| vec![line]));
-        let (top, calculation) = area.inset(0.0, 2.0).split_top(area.height - HEIGHT, 0.0);
-        let line = |row: usize| Font::SMALL.centered(calculation.row(row, 2, 0.0), &lines[row]);
-        let bytes = (top.height > 0.0).then(|| Font::SMALL.centered(top.inset(3.0, 0.0), &self.bytes).dim());
-        Item::new(id)
-            .with(Part::rect(area, 8.0).fill(Tone::Panel).stroke(self.tone.shade(Shade::Vivid), 1.0))
-            .with_all([line(0).tone(self.tone), line(1)])
-            .with_all(bytes)
-            .named("hash", self.tone)
-            .label(tr!("{label}: {value}", label = self.lines[0][0], value = self.lines[1][0]))
-            .cause()
-    }
+    // The title depends on the library's rule and not on this key's hash, so that it does not alternate between records.
+    let keeps_hash =
+        matches!(hashed.sign, SignRule::Unsigned | SignRule::SignedNegate | SignRule::Floor | SignRule::Signed);
+    let is_raw = hashed.dividend.is_none_or(|dividend| keeps_hash && dividend.to_string() == hashed.raw);
+    let exact = if is_raw { format!("{function}({key})") } else { tr!("Positive {function} of {key}") };
+    let calls = vec![exact, format!("{hash}({key})"), key.to_owned()];
+
+    let dividend = hashed.dividend.map_or(hash.to_owned(), |number| number.to_string());
+    let bar = if hashed.sign == SignRule::SignedNegate && hashed.dividend < Some(0) { "|" } else { "" };
+    let remainder = hashed.partition;
+    [calls, vec![format!("{bar}{dividend} mod {count}{bar} = {remainder}"), format!("mod {count} = {remainder}")]]
 }
 
 /// Returns the wordings of a key's bytes in hexadecimal, from at most six bytes down to two.
@@ -198,48 +112,4 @@ fn key_bytes(key: &[u8]) -> Vec<String> {
         tr!("Bytes {bytes}", bytes = bytes.join(" "))
     };
     (2..=6).rev().map(wording).collect()
-}
-
-fn hash_word() -> &'static str {
-    // Translators: Stands for a hash value in a formula such as "hash mod 3 = 1". There is little room.
-    tr!("hash" as "formula")
-}
-
-/// Returns two lines that show a key's hash modulo the partition count, after the library's sign correction.
-fn arithmetic(key: &str, explanation: &Explanation) -> Option<[Vec<String>; 2]> {
-    let partitioner::Decision::Hashed(hashed) = &explanation.decision else { return None };
-    let function = hash_function(hashed.function);
-    let count = explanation.partitions;
-    let dividend = hashed.dividend.map_or(hash_word().to_owned(), |number| number.to_string());
-    // The title depends on the library's rule and not on this key's hash, so that it does not alternate between records.
-    let keeps_hash =
-        matches!(hashed.sign, SignRule::Unsigned | SignRule::SignedNegate | SignRule::Floor | SignRule::Signed);
-    let titles = if hashed.dividend.is_none() || (keeps_hash && dividend == hashed.raw) {
-        // Translators: {function} is the name of a hash function, such as murmur2.
-        vec![tr!("{function} of {key}"), tr!("Hash of {key}")]
-    } else {
-        vec![
-            tr!("Positive {function} of {key}"),
-            tr!("{key}: positive {function}"),
-            tr!("{key}: positive hash"),
-            tr!("Positive {function}"),
-        ]
-    };
-    let bar = if hashed.sign == SignRule::SignedNegate && hashed.dividend < Some(0) { "|" } else { "" };
-    let formula =
-        |number: &str, operator: &str| format!("{bar}{number} {operator} {count}{bar} = {}", hashed.partition);
-    Some([titles, vec![formula(&dividend, "mod"), formula(&dividend, "%"), formula(hash_word(), "mod")]])
-}
-
-/// Returns shorter texts than `arithmetic`, without the hash value or its sign handling.
-fn brief_arithmetic(key: &str, decision: &Decision) -> Vec<[String; 2]> {
-    let Decision::Hashed { explanation } = decision else { return Vec::new() };
-    let partitioner::Decision::Hashed(hashed) = &explanation.decision else { return Vec::new() };
-    let remainder = format!("mod {} = {}", explanation.partitions, hashed.partition);
-    let call = |function: &str| [format!("{function}({key})"), remainder.clone()];
-    vec![
-        call(hash_function(hashed.function)),
-        call(hash_word()),
-        [key.to_owned(), format!("{} {remainder}", hash_word())],
-    ]
 }

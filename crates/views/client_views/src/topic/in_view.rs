@@ -14,7 +14,7 @@ pub fn topics_in_view<'a>(
     layers: Layers,
     touched: &[ItemId],
 ) -> Vec<&'a str> {
-    if layers.whole_system {
+    if layers.all_topics {
         return snapshot.user_topics().map(|topic| &*topic.name).collect();
     }
     let touched = if subject.options.is_live { touched } else { &[] };

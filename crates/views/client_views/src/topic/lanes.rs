@@ -1,306 +1,237 @@
-//! Draws the lanes of the topic view. A lane is the row that shows one partition's name and records.
+//! Describes the topics in view and their lanes.
 
-use std::rc::Rc;
+use analysis::topics;
+use audit::Harm;
+use engine::snapshot::{LogRecord, PartitionSnapshot};
+use messages::{list, tr, trn};
+use parts::frame::{self, Frame};
+use parts::{Status, lane, row, tag};
+use picture::{Item, ItemId, RecordPlace, Tone};
+use viewkit::layout::Priority;
+use viewkit::logs::{self, Log, Topic};
+use viewkit::terms::Term;
+use viewkit::{Find, Input, names, path, shapes};
+use world::{Lane, Rank};
 
-use engine::snapshot::LogRecord;
-use messages::tr;
-use picture::marks::Emphasis;
-use picture::{Action, Area, Item, ItemId, Part, Picture, Point, Shade, Shape, Tone, ViewChange, marks, point, text};
-use viewkit::logs::{self, Lane, RecordIds, Topic};
-use viewkit::{Countdown, Font, font_size, gap};
-
-use super::contents::value_label;
-use super::layout::Layout;
-use super::model::{Model, RECENT};
-use super::{brokers, follow, routes, splits, transactions, waits};
+use super::attention::{self, Attention};
+use super::model::Model;
+use super::tags::Tenures;
+use super::words::{self, Noun};
+use super::{bookmarks, controls, moved, notes, records};
 use crate::idle;
 
-pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+/// The most lanes in one picture.
+const LANES_MAX: usize = 24;
+
+pub fn topics(model: &Model<'_>, attention: &Attention<'_>, tenures: &Tenures<'_>) -> Vec<world::Topic> {
+    let logs = Vec::from_iter(model.topics.iter().map(|topic| Vec::from_iter(topic.lanes())));
+    let mut priorities = Vec::new();
+    for (topic, logs) in model.topics.iter().zip(&logs) {
+        let unfolded = if model.layers.all_topics { None } else { idle::unfolded(&model.input, topic) };
+        let is_idle = |log: &Log<'_>| unfolded.as_ref().is_some_and(|used| !used.contains(&log.number));
+        let own = attention.lanes(topic, logs).into_iter().zip(logs);
+        priorities.extend(own.map(|(own, log)| if is_idle(log) && !own.is_touched() { Priority::Folded } else { own }));
+    }
+
+    let mut ranks = attention::ranks(&priorities, LANES_MAX).into_iter();
     let offline = audit::Availability::of(model.run.snapshot).unreadable;
-    for lane in &layout.lanes {
-        let log = &lane.log;
-
-        // Reserve the space of a partition that does not exist at this moment.
-        if log.state.is_none() {
-            picture.add(logs::reserved(&log.id(), lane.area, Tone::Ink, model.input.shows_future));
-            continue;
+    let describe = |(place, (topic, logs)): (usize, (&Topic<'_>, &Vec<Log<'_>>))| {
+        let mut described = describe_topic(model, place, topic);
+        let columns = moved::columns(model, logs);
+        let column_count = columns.iter().flatten().max().map_or(0, |last| last + 1);
+        let mut columns = columns.into_iter();
+        for (log, rank) in logs.iter().zip(&mut ranks) {
+            let mut lane = outline(log, rank);
+            lane.content.columns = columns.next().unwrap_or_default();
+            lane.content.column_count = column_count;
+            if rank.is_some() {
+                // The keys that have left need a place at the end, in case they get no columns.
+                lane.content.final_end += u64::from(moved::former_keys(model, log).next().is_some());
+                fill(model, tenures, &mut lane, log, offline.iter().any(|partition| log.is(partition)));
+            }
+            described.lanes.push(lane);
         }
-
-        // An offline partition is shown in red even while it is selected.
-        let is_selected = log.state.is_some_and(|state| brokers::is_selected(&model.input, log.topic, state));
-        let is_offline = offline.iter().any(|partition| log.is(partition));
-        let body = if is_offline {
-            marks::tinted_card(lane.area, Tone::Bad)
-        } else if is_selected {
-            marks::tinted_card(lane.area, Tone::Accent).stroke(Tone::Accent, 2.0)
-        } else {
-            marks::lane(lane.area)
-        };
-        let tone = if is_selected { Tone::Accent } else { Tone::Ink };
-        let item = Item::new(log.id()).with(body).named(log.id(), tone).label(log.label());
-
-        // Keep the name `deleted:T-N` available to lessons while no deleted record is in view.
-        if log.start <= lane.first() {
-            picture.add(logs::reserved(&format!("deleted:{}", log.name), lane.slot(0), Tone::Dim, false));
-        }
-        let item = item.inside(ItemId::topic(log.topic)).selectable();
-        picture.add(if layout.is_single { item } else { item.with_all(tile(model, layout, lane)) });
-    }
-
-    // One row summarizes a topic's hidden partitions. A click on it shows the next of them.
-    for placed in &layout.topics {
-        let (topic, Some(overflow)) = (&model.topics[placed.place], &placed.overflow) else { continue };
-        let shown = layout.lanes.iter().rfind(|lane| lane.log.topic == topic.name).map(|lane| lane.log.number);
-        let next = overflow.hidden.iter().find(|number| Some(**number) > shown).or(overflow.hidden.first());
-        let page = Action::View(ViewChange::Focus(format!("{}-{}", topic.name, next.copied().unwrap_or(0))));
-        let mut item = if placed.hides_only_empty {
-            idle::row(model.run, overflow, topic)
-        } else {
-            overflow.item(topic).on_click(page)
-        };
-        if placed.place > 0 {
-            item.id += &format!(":{}", topic.name);
-        }
-        picture.add(item);
-    }
-
-    // Say so if there is not enough space for every reader's track.
-    if let Some(area) = layout.note {
-        let shown = layout.tracks.0;
-        let total = model.readers.len();
-        let note = tr!("Positions of {shown} of {total} groups and consumers");
-        let line = Font::SMALL.text(area.center(), &note).dim().middle().fit(area.width);
-        let hidden = total - shown;
-        picture.add(Item::new("more-tracks").omitting(hidden as u64, "position").with(line).label(note));
-    }
-}
-
-/// Returns the point below a log where `offset` begins, or the log's left end if the offset is out of view.
-pub fn before_offset(lane: &Lane<'_>, offset: u64) -> Point {
-    let x = if offset < lane.first() {
-        // The number of earlier offsets begins at the row's left edge.
-        lane.row.x - 4.0
-    } else if !lane.has_next && (1..=offset).contains(&lane.log.end) {
-        lane.frame(lane.log.end - 1..lane.log.end).right()
-    } else {
-        lane.frame(offset..offset + 1).x
+        described
     };
-    point(x, lane.slot(offset).bottom() + 3.0)
+    model.topics.iter().zip(&logs).enumerate().map(describe).collect()
 }
 
-/// Returns the area for a label below a lane's topic, or `None` if the label would extend past the lane.
-pub fn below_topic(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, x: f32, width: f32) -> Option<Area> {
-    let body = layout.topic(model, lane.log.topic)?.body;
-    (body.x <= x && x + width <= body.right() + 0.5).then(|| Area::new(x, body.bottom() + 3.0, width, 18.0))
-}
-
-/// Draws the partition's name or number. If only one group or consumer reads the partition, the number is drawn in the
-/// color of the consumer that owns it.
-fn tile<'a>(model: &Model<'a>, layout: &Layout<'_>, lane: &Lane<'a>) -> [Part; 2] {
-    let log = &lane.log;
-    let x = lane.area.x + 4.0;
-    let slot = lane.slot(0);
-    let area = Area::new(x, slot.y, lane.row.x - x - 4.0, slot.height);
-    let name = match layout.has_full_names {
-        true => model.run.partition_name(log.topic, log.number),
-        false => model.run.brief_partition(log.number),
+fn describe_topic(model: &Model<'_>, place: usize, topic: &Topic<'_>) -> world::Topic {
+    let id = ItemId::topic(topic.name).to_string();
+    let count: u64 = topic.logs().map(|log| model.record_count(&log)).sum();
+    let label = tr!(
+        "{label}: {first}, {second}",
+        label = tr!("Topic {topic}", topic = topic.name),
+        first = words::partitions(topic.partition_count()),
+        second = words::records(count)
+    );
+    let note = match topic.now {
+        // Translators: Follows the name of a topic.
+        None => Some(tr!("does not exist")),
+        // Translators: Follows the name of a topic.
+        Some(_) => model.knows(Term::Topic).then(|| tr!("topic" as "after a name")),
     };
-    if layout.has_full_names && model.layers.whole_system {
-        let label = text(area.at(0.0, 0.5).offset(4.0, 0.0), name).size(lane.cells.font_size.min(font_size::BODY));
-        let label = if model.input.size.is_narrow() { label.size(font_size::SMALL) } else { label };
-        return [Part::rect(area, 0.0), label.fit(area.width).into()];
+    let mut frame = Frame::new(topic.name, note.map(|note| Status::new(note, Tone::Dim)));
+    if model.input.subject.selection.as_ref() == Some(&id) {
+        frame.state = frame::State::Selected;
     }
-    let mut owners = model.readers_of(log).flat_map(|reader| model.owners(log, reader));
-    let fill = match (owners.next(), owners.next()) {
-        _ if log.is_offline() => Tone::Bad.shade(Shade::Strong),
-        (Some((place, _)), None) if model.colors_consumers => model.consumers[place].tone.shade(Shade::Strong),
-        _ => Tone::Ink.shade(Shade::Wash),
-    };
-    let label = text(area.center(), name).size(lane.cells.font_size.min(13.0)).bold().middle();
-    [Part::rect(area, (area.height * 0.3).min(8.0)).fill(fill), label.fit(area.width + 4.0).into()]
+
+    let is_visible = topic.now.is_some() || model.input.shows_future;
+    let item = Item::new(&id).named(&id, Tone::Ink);
+    let (item, controls) =
+        if is_visible { controls::of_topic(model, place, item.label(label)) } else { (item, Vec::new()) };
+    let badge = losses(model, topic).or_else(|| duplicates(model, topic.name)).or_else(|| split_key(model, topic.name));
+    let badge = badge.or_else(|| if place == 0 { other_topics(model) } else { None });
+    world::Topic {
+        item,
+        name: topic.name.to_owned(),
+        frame: is_visible.then_some(frame),
+        controls,
+        badge,
+        lanes: Vec::new(),
+    }
 }
 
-/// Returns a partition's line from `kafka-topics.sh --describe`, if the picture has no records and no clients.
-fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
-    let is_empty = layout.lanes.iter().all(|lane| lane.log.final_end == 0);
-    let is_idle = is_empty
-        && (!model.layers.contents || layout.brokers.is_some())
-        && model.producers.is_empty()
-        && model.consumers.is_empty();
-    // Between the placeholders for clients, the empty lanes speak for themselves.
-    if !is_idle || layout.first_producer.is_some() {
+/// What even a lane that is not drawn needs, for the note that stands for it.
+fn outline(log: &Log<'_>, rank: Rank) -> Lane {
+    Lane {
+        item: Item::new(log.id()).named(log.id(), Tone::Ink),
+        number: log.number,
+        rank,
+        state: None,
+        exists: log.state.is_some(),
+        tag: None,
+        content: row::Content { end: log.end, final_end: log.final_end, ..row::Content::default() },
+        start: log.start,
+        record_count: log.record_count,
+        is_read: false,
+        has_note: false,
+        awaited: None,
+        marks: Vec::new(),
+        limits: Vec::new(),
+        brackets: Vec::new(),
+    }
+}
+
+/// Whether a partition is selected, or its leader is.
+pub fn is_selected(input: &Input<'_>, topic: &str, state: &PartitionSnapshot) -> bool {
+    input.subject.selection.as_ref().is_some_and(|selection| {
+        let Ok(selected) = selection.parse::<ItemId>() else { return false };
+        selected == ItemId::partition_of(topic, state.partition) || state.leader.map(ItemId::Broker) == Some(selected)
+    })
+}
+
+fn fill<'a>(model: &Model<'a>, tenures: &Tenures<'_>, lane: &mut Lane, log: &Log<'a>, is_offline: bool) {
+    let is_selected = log.state.is_some_and(|state| is_selected(&model.input, log.topic, state));
+
+    // On a phone, the records of a single lane need the room of its tag.
+    let is_alone = model.topics.iter().all(|topic| topic.lane_count() == 1);
+    let has_tag = !is_alone || (model.knows(Term::Partition) && !model.input.size.is_narrow());
+    let tag_state = match log.state {
+        None => tag::State::Follower,
+        Some(_) if is_offline => tag::State::Harmed,
+        Some(_) if is_selected => tag::State::Moved,
+        Some(_) => tenures.lane_state(model, log),
+    };
+    lane.tag = has_tag.then(|| (names::short_partition(log.number), tag_state));
+    lane.is_read = model.readers_of(log).next().is_some();
+    let Some(_) = log.state else {
+        lane.state = model.input.shows_future.then_some(lane::State::Offline);
+        return;
+    };
+
+    // An offline partition stays dashed even while it is selected.
+    lane.state = Some(match (is_offline, is_selected) {
+        (true, _) => lane::State::Offline,
+        (false, true) => lane::State::Selected,
+        (false, false) => lane::State::Plain,
+    });
+    let tone = if is_selected { Tone::Accent } else { Tone::Ink };
+    lane.item =
+        Item::new(log.id()).named(log.id(), tone).label(log.label()).inside(ItemId::topic(log.topic)).selectable();
+    lane.has_note = notes::has_note(model, log) || !lane.content.columns.is_empty() || model.moved.has_any();
+
+    let bundle = model.bundles.iter().find(|bundle| (bundle.topic, bundle.partition) == (log.topic, log.number));
+    lane.awaited =
+        bundle.and_then(|bundle| bundle.records.last()).map(|(record, _)| model.run.keys.of(logs::key_of(record)));
+    lane.content.is_awaiting = lane.awaited.is_some();
+    let stored = model.run.last.partition(log.topic, log.number).into_iter().flat_map(|last| &last.records);
+    let is_marker = |entry: &&LogRecord| entry.origin.is_some_and(|origin| origin.marker.is_some());
+    lane.content.markers = stored.chain(log.records).filter(is_marker).map(|entry| entry.offset).collect();
+    lane.content.markers.sort_unstable();
+    lane.content.markers.dedup();
+
+    // The record whose card is open stays in sight before those that a text points at, or that come after a bookmark.
+    bookmarks::add(model, tenures, lane, log);
+    let anchors = &mut lane.content.anchors;
+    anchors.extend(model.input.subject.followed_offset(&log.name));
+    anchors.extend(records::named_offsets(model, log));
+    anchors.extend(lane.marks.iter().map(|mark| mark.offset).chain(lane.limits.iter().map(|limit| limit.offset)));
+    *anchors = names::distinct(anchors.iter().copied().filter(|offset| *offset < log.end));
+}
+
+/// Counts the records that a topic has lost, because a truncated log has no slot left in which to show them.
+fn losses(model: &Model<'_>, topic: &Topic<'_>) -> Option<(Item, Status)> {
+    // In an incident, the mark would give the cause away.
+    if model.run.audit.count(Harm::Lost) == 0 || model.input.subject.symptom.is_some() {
         return None;
     }
+    let findings = model.run.audit.findings(Harm::Lost);
+    let lost = Vec::from_iter(findings.iter().filter(|finding| *finding.partition.topic == *topic.name));
+    let count = Some(lost.len()).filter(|count| *count > 0)?;
 
-    // The fields are not translated, because they quote the tool's output.
-    let state = lane.log.state?;
-    let ids = |brokers: &[u32]| brokers.iter().map(u32::to_string).collect::<Vec<_>>().join(",");
-    let leader = state.leader.map_or("none".to_owned(), |broker| broker.to_string());
-    let fields = [
-        format!("Leader: {leader}"),
-        format!("Replicas: {}", ids(&state.replicas)),
-        format!("Isr: {}", ids(&state.isr)),
-    ];
+    // The audit keeps only its latest findings.
+    let is_exact = findings.len() as u64 == model.run.audit.count(Harm::Lost);
+    let records = if is_exact { count.to_string() } else { format!("{count}+") };
+    let words = trn!(count = count, "{records} lost", "{records} lost");
+    let mut item = Item::new(format!("lost:{}", topic.name)).label(&words);
 
-    // A narrow lane drops the spacing first, and then the last fields.
-    let room = lane.row.width - 8.0;
-    let size = if lane.row.width >= 520.0 { font_size::HEADING } else { font_size::SMALL };
-    let wordings = [fields.join("   "), fields.join(" "), fields[..2].join(" "), fields[0].clone()];
-    let is_selected = brokers::is_selected(&model.input, lane.log.topic, state);
-    let line = Font::mono(size).fit(lane.slot(0).at(0.0, 0.5).offset(8.0, 0.0), &wordings, room);
-    let line = line.tone(if is_selected { Tone::Accent } else { Tone::Dim });
-    let item = Item::new(format!("description:{}", lane.log.name)).with(line).label(fields.join(", "));
-    Some(item.named(format!("next:{}", lane.log.name), Tone::Dim).inside(lane.log.id()))
-}
-
-/// Returns the label "Partition" for a lane, if the picture contains no records at all.
-fn caption(layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
-    layout.contents.filter(|contents| contents.is_filler && layout.lanes.iter().all(|lane| lane.log.final_end == 0))?;
-    let id = format!("next:{}", lane.log.name);
-    let slot = lane.slot(0);
-    let words = Font::SMALL.text(slot.at(0.0, 0.5), tr!("Partition")).dim();
-    slot.holds(words.bounds()).then(|| Item::new(&id).with(words).named(&id, Tone::Dim))
-}
-
-/// Draws the slot for the next record. With the hashing layer, the slot is outlined only while a record moves to it.
-fn next_slot(model: &Model<'_>, lane: &Lane<'_>) -> Item {
-    // The arrow from a moved key's outline passes through the empty slots after a record.
-    if !model.layers.hashing && !model.moved.has_any() {
-        return lane.next_slot(None);
-    }
-    let bundle = model.bundles.iter().find(|it| (it.topic, it.partition) == (lane.log.topic, lane.log.number));
-    match bundle.filter(|_| lane.has_next).and_then(|bundle| bundle.records.last()) {
-        // It has an id of its own, so that it is gone when the record lands, however early that is.
-        Some((record, _)) => {
-            let slot = lane.next_slot(Some(model.key_style(logs::key_of(record)).tone));
-            Item { id: format!("{}@{}", slot.id, lane.log.end), ..slot }
-        }
-        None => logs::reserved(&format!("next:{}", lane.log.name), lane.slot(lane.log.end), Tone::Dim, false),
-    }
-}
-
-/// Draws a countdown to the next metadata refresh in a new partition that no producer has discovered yet.
-fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, topic: &Topic<'_>) {
-    let lane = model.first_unused(topic).and_then(|number| layout.lane(topic.name, number));
-    let waiting = model.producers.iter().filter(|producer| producer.awaits_metadata());
-    let wait = waiting
-        .filter_map(|producer| waits::metadata_refresh(model.run, producer.now?, topic))
-        .min_by_key(|wait| wait.until);
-    let (Some(lane), Some(wait)) = (lane, wait) else { return };
-    let id = if topic.name == model.topic().name { "unused".to_owned() } else { format!("unused:{}", topic.name) };
-    let slot = lane.slot(0);
-    let area = Area { width: lane.row.width.min(620.0), ..slot }
-        .split_left(if model.layers.hashing { 0.0 } else { slot.width }, gap::LARGE)
-        .1;
-    // Translators: Describes a partition, and becomes {event} in "{event} in {time}".
-    let event = tr!("Unused until a producer refreshes its metadata");
-    let what = &[event, tr!("Unused until the metadata refresh"), tr!("Metadata refresh"), tr!("Refresh" as "event")];
-    if area.width >= 130.0 {
-        let line = Area::around(area.center(), area.width, area.height.clamp(18.0, 26.0));
-        Countdown { id: &id, what, since: wait.since, until: wait.until }.draw(picture, &model.input, line);
-    }
-}
-
-/// Numbers a record of the selected key, or fades a record that is not selected.
-fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord) -> Item {
-    let key = logs::key_of(&entry.record);
-    let numbered = model.followed.as_ref().and_then(|followed| Some((followed, followed.number(&entry.record)?)));
-    let is_aside = model.followed.is_some() || model.selected_offset().is_some_and(|offset| offset != entry.offset);
-
-    // The selection determines whether the record is numbered, faded, highlighted or left as it is.
-    let chip = match numbered {
-        Some((followed, number)) => {
-            let style = follow::style(followed, model.run);
-            let label = follow::label(&entry.record, number, lane.cells.font_size, lane.content(entry.offset).width);
-            item.names = vec![(follow::name(key), style.tone)];
-            // Translators: {label} describes a record for screen readers.
-            item.label = item.label.map(|label| tr!("{label}, sent as number {number}"));
-            lane.chip(entry.offset, &label, style, Emphasis::Edged)
-        }
-        None if is_aside => {
-            // Beside followed records that show their values, "no key" would suggest that those have keys.
-            let shows_value = key.is_none() && follow::is_keyless(model) && logs::has_own_value(&entry.record);
-            let label = if shows_value { logs::value_of(&entry.record) } else { logs::key_label(key) };
-            lane.chip(entry.offset, label, model.key_style(key), Emphasis::Quiet)
-        }
-        None if key.is_some() && key == model.selected_key() => {
-            lane.chip(entry.offset, logs::key_label(key), model.key_style(key), Emphasis::Solid)
-        }
-        None => Vec::new(),
+    // Each click opens the card of the next lost record. One that never reached a log has no journey.
+    let place_of = |finding: &&audit::Finding| {
+        let partition = format!("{}-{}", topic.name, finding.partition.partition);
+        Some(path::place_of(&partition, finding.offset?, finding.record.as_ref()?))
     };
-    // Replace only the first parts, to keep the strike-through line of an aborted record.
-    item.parts.splice(..chip.len(), chip);
-
-    // A record that shows its contents may need another label, and has its value below it.
-    if let Some(contents) = layout.contents {
-        let content = lane.content(entry.offset);
-        let size = lane.cells.font_size;
-        let needs_new_label = numbered.is_some() || !contents.has_keys;
-        if needs_new_label && let Some(Part { shape: Shape::Text(label), .. }) = item.parts.get_mut(2) {
-            let tone = numbered.map_or(Tone::Ink, |(followed, _)| follow::style(followed, model.run).tone);
-            *label =
-                Font::bold(size).centered(content.inset(1.0, 0.0), &[contents.label(model, &entry.record)]).tone(tone);
-        }
-        // In a low record, the value moves down to keep clear of the key.
-        let drop = 3.0 + (24.0 - content.height).max(0.0) / 2.0;
-        let value = text(content.at(0.5, 1.0).offset(0.0, drop), value_label(model, &entry.record));
-        item =
-            item.with_all(contents.has_values.then(|| value.size(font_size::SMALL).middle().fit(content.width - 2.0)));
+    let places: Vec<RecordPlace> = lost.iter().filter_map(place_of).collect();
+    let followed = model.input.subject.path.as_ref().map(|path| &path.place);
+    let current = places.iter().position(|place| followed.is_some_and(|followed| followed.is_same_as(place)));
+    if let Some(place) = places.get(current.map_or(0, |index| (index + 1) % places.len())) {
+        item = item.of_record(place.clone());
     }
-
-    // Other layers add their marks on top. A click on a moved record selects its key for the comparison.
-    item = item.on_click(Action::View(ViewChange::Select(follow::name(key))));
-    if model.followed.is_none() {
-        item = model.moved.restyle(&model.input, lane, entry, item);
-    } else if let Some(moved) = model.moved.of(lane.log.topic, lane.log.number, entry) {
-        item = model.moved.describe(&model.input, moved, item);
-    }
-    if model.layers.transactions && (key.is_none() || key != model.selected_key()) {
-        item = transactions::mark(lane, entry, item);
-    }
-    splits::mark(model, lane, entry, item)
+    Some((item, Status::new(words, Tone::Bad)))
 }
 
-pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
-    let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
-    for lane in lanes() {
-        let words = description(model, layout, lane).or_else(|| caption(layout, lane));
-        picture.add(words.unwrap_or_else(|| next_slot(model, lane).anchored()));
-    }
-    model.main_topics().iter().for_each(|topic| explain_unused(picture, model, layout, topic));
-    for lane in lanes() {
-        let newest = lane.log.records.last().map(|entry| entry.appended);
-        let is_newest = |entry: &LogRecord| Some(entry.appended) == newest && !entry.record.producer.is_empty();
-        let is_landing = |entry: &LogRecord| is_newest(entry) && entry.appended.time == model.input.now;
-        let card_of = |entry: &LogRecord| layout.producers.of(model.place_of_producer(&entry.record.producer)?);
-        let lit = lane.log.records.last().filter(|entry| is_landing(entry)).and_then(|entry| {
-            let id = format!("{}@{}", lane.log.name, entry.offset);
-            let tone = model.key_style(logs::key_of(&entry.record)).tone;
-            routes::lit_wire(model, layout, &id, card_of(entry)?, lane.slot(entry.offset), tone)
-        });
-        lit.into_iter().for_each(|lit| picture.add(lit));
-        let from_producer = |item: Item, entry: &LogRecord| {
-            let item = restyle(model, layout, lane, item, entry);
-            let Some(card) = card_of(entry) else { return item };
-            let tone = model.key_style(logs::key_of(&entry.record)).tone;
-            let mut item = routes::deliver(layout, lane, card, entry.offset, item, tone);
-            // An older record that comes into view has not just been sent.
-            item.motion.from.take_if(|_| entry.appended.time.0 + RECENT <= model.input.now.0);
-            item
-        };
-        // Do not outline the newest record if outlines already mark the keys that are in several partitions.
-        let has_edge =
-            !model.layers.contents && !model.layers.is_about_split_keys && splits::warned(model).next().is_none();
-        let first = picture.items.len();
-        lane.draw(picture, &model.input, ids, |entry| is_newest(entry) && has_edge, from_producer);
+/// Counts the duplicates that a consume-transform-produce application has written to a topic.
+fn duplicates(model: &Model<'_>, topic: &str) -> Option<(Item, Status)> {
+    let (words, tone) = match topics::duplicates_written(model.run.present(), topic)? {
+        // The output repeats whatever its input has twice.
+        0 if model.run.audit.count(Harm::Duplicated) > 0 => return None,
+        0 if model.input.subject.titles.is_empty() && !model.is_named("duplicates:") => return None,
+        0 => (tr!("No duplicates").to_owned(), Tone::Good),
+        count => (trn!(count, "{count} duplicate", "{count} duplicates"), Tone::Bad),
+    };
+    let id = format!("duplicates:{topic}");
+    let label = tr!("{label}: {value}", label = tr!("Topic {topic}"), value = words);
+    Some((Item::new(&id).named(&id, tone).label(label), Status::new(words, tone)))
+}
 
-        // Name every offset, so that a figure's notes can point at it.
-        if !model.layers.contents {
-            continue;
-        }
-        let slots = picture.items[first..].iter_mut().filter(|item| item.parent.is_some() && item.omissions.is_empty());
-        for (item, offset) in slots.zip(lane.first()..) {
-            Rc::make_mut(item).names.push((format!("offset:{offset}"), Tone::Ink));
-        }
-    }
+/// Lists the partitions of the selected key, or of the key that was split last.
+fn split_key(model: &Model<'_>, topic: &str) -> Option<(Item, Status)> {
+    let mut own = records::split_keys(model).filter(|split| *split.topic == *topic);
+    let selected = own.clone().find(|split| Some(&*split.key) == model.selected_key());
+    let split = selected.or_else(|| own.next_back())?;
+    let partitions = list(split.places.iter().map(|place| names::short_partition(place.partition)));
+    let key = logs::key_label(Some(&split.key));
+    let counted = trn!(count = split.places.len(), "{key} is in {count} partition", "{key} is in {count} partitions");
+    // Translators: {partitions} lists the names of partitions.
+    let listed = tr!("{key} is in {partitions}");
+    let item = Item::new(format!("split-label:{topic}")).named(records::SPLIT, Tone::Warn).label(&listed);
+    Some((item, Status::new(listed, Tone::Warn).or(counted)))
+}
+
+/// Counts the topics that are not in view.
+fn other_topics(model: &Model<'_>) -> Option<(Item, Status)> {
+    let count = Some(model.hidden_topics()).filter(|count| *count > 0)?;
+    let words = Status::new(shapes::more(count, "topic"), Tone::Dim).or(format!("+{}", Noun::Topic.count(count)));
+    let item = Item::new("more-topics").omitting(count as u64, "topic").label(&words.wordings[0]);
+    Some((item, words.or(format!("+{count}"))))
 }

@@ -2,10 +2,9 @@
 
 use viewkit::Subject;
 
-use super::overview_parts::{OVERVIEW_PARTS, OverviewParts};
-
 pub const VALUES: &str = "values";
 pub const BACKLOG: &str = "backlog";
+pub const POSITIONS: &str = "positions";
 pub const RECORD_OFFSETS: &str = "record-offsets";
 pub const HASH_STEPS: &str = "hashing";
 pub const FOLLOWERS: &str = "followers";
@@ -13,37 +12,38 @@ pub const LAST_READ: &str = "last-read";
 
 #[derive(Clone, Copy, Default)]
 pub struct Layers {
-    /// Shows every topic, client and broker, even if the view is asked to focus on one of them. There are too many
-    /// actions for buttons then, so each card has a menu.
-    pub whole_system: bool,
-    /// Present exactly if `whole_system` is set.
-    pub overview: Option<&'static OverviewParts>,
-    /// Shows offset labels on records and consumer positions. A single log always shows them.
-    pub offsets: bool,
-    /// Shows a progress bar (track) under a log for each group or consumer. Otherwise, positions are drawn as dots.
-    pub tracks: bool,
+    /// Shows every topic and client, whatever the focus is.
+    pub all_topics: bool,
+    /// Shows the brokers even while nothing is about them, and says what they coordinate.
+    pub brokers: bool,
     /// Shows the follower replicas on each broker.
-    pub replicas: bool,
-    /// Lists by name the partitions that each broker leads and follows.
     pub followers: bool,
-    /// Shows a group's state and its rebalance callbacks.
-    pub states: bool,
-    /// Shows values and delivery states under the keys, and shows keys inside logs that are drawn to scale.
-    pub contents: bool,
+    /// Gives each producer its library menu and the buttons for its transactions. Other actions are in the cards.
+    pub producer_controls: bool,
+    /// Keeps the offsets above the records however low the lanes are.
+    pub offsets: bool,
+    /// Shows each committed offset as a hollow bookmark.
+    pub commits: bool,
+    /// Names the offset of each bookmark and of the log's ends, and puts brackets between them.
+    pub positions: bool,
     /// Marks the unprocessed records, including those that were already polled.
     pub backlog: bool,
-    /// Shows the records that each consumer has read last, in a row of their own.
+    /// Shows a group's state and its rebalance callbacks.
+    pub states: bool,
+    /// Makes a change of owners a key moment.
+    pub handovers: bool,
+    /// Never shrinks a record to a bar.
+    pub values: bool,
+    /// Shows the records that the members of a group have read last.
     pub last_read: bool,
-    /// Shows the hash calculation that picks a record's partition.
-    pub hashing: bool,
-    /// Starts that calculation with the bytes of the key.
-    pub key_bytes: bool,
-    /// Shows open transactions and the last stable offset.
+    /// Shows the hash dial that picks a record's partition.
+    pub dial: bool,
+    /// Shows the key's bytes and the number that they hash to.
+    pub hash_steps: bool,
+    /// Shows the last stable offset, and how markers travel.
     pub transactions: bool,
     /// Marks the keys that are stored in more than one partition.
     pub split_keys: bool,
-    /// The picture is about such keys.
-    pub is_about_split_keys: bool,
 }
 
 /// Whether a layer is drawn that neither the Details switch nor a missing list of layers turns on.
@@ -54,37 +54,38 @@ fn is_named(subject: &Subject, layer: &str) -> bool {
 
 impl Layers {
     pub fn of_topic(subject: &Subject) -> Layers {
-        let is_about_split_keys = subject.names_layer("split-keys");
         Layers {
-            offsets: subject.shows("offsets"),
-            tracks: true,
-            replicas: subject.shows("replicas"),
-            states: subject.shows("states"),
-            contents: is_named(subject, VALUES),
+            followers: subject.shows("replicas"),
+            offsets: subject.shows_extra("offsets"),
+            commits: subject.shows("offsets"),
+            positions: is_named(subject, POSITIONS),
             backlog: is_named(subject, BACKLOG),
+            states: subject.shows("states"),
+            values: is_named(subject, VALUES),
+            last_read: is_named(subject, VALUES),
             // In an incident, the marks would give the cause away.
-            split_keys: is_about_split_keys || subject.symptom.is_none(),
-            is_about_split_keys,
+            split_keys: subject.names_layer("split-keys") || subject.symptom.is_none(),
             ..Layers::default()
         }
     }
 
     pub fn of_overview(subject: &Subject) -> Layers {
-        let shows = |layer| is_named(subject, layer);
+        let shows = |layer| subject.shows_extra(layer);
         Layers {
-            whole_system: true,
-            overview: Some(&OVERVIEW_PARTS),
+            all_topics: true,
+            brokers: true,
+            followers: shows("replicas") || shows(FOLLOWERS),
+            producer_controls: true,
             offsets: shows("offsets") || shows(RECORD_OFFSETS),
-            tracks: shows("offsets"),
-            replicas: shows("replicas"),
-            followers: shows(FOLLOWERS),
-            contents: shows(VALUES),
+            commits: shows("offsets"),
+            positions: subject.names_layer(POSITIONS),
+            handovers: true,
+            values: shows(VALUES),
             last_read: shows(LAST_READ),
-            hashing: true,
-            key_bytes: shows(HASH_STEPS),
+            dial: true,
+            hash_steps: shows(HASH_STEPS),
             transactions: true,
             split_keys: true,
-            is_about_split_keys: true,
             ..Layers::default()
         }
     }

@@ -11,9 +11,8 @@ use engine::{Command, Event, EventKind};
 use litemap::LiteMap;
 use moves::actions;
 use moves::actions::removal::{is_removed_consumer, is_removed_producer};
-use picture::marks::KeyStyle;
-use picture::{ItemId, Tone};
-use viewkit::layout::UNLIMITED;
+use parts::Face;
+use picture::ItemId;
 use viewkit::logs::{self, Bundle, Log, Topic};
 use viewkit::moved::{self, MovedKeys, Owners};
 use viewkit::split_keys::SplitKeys;
@@ -25,20 +24,13 @@ use super::in_view::topics_in_view;
 use super::incidents::{self, Incident};
 use super::layers::Layers;
 use super::waits;
-use super::{producers, scale, spans, summary};
+use super::{producer_status, scale, spans, summary};
 
 /// With the backlog, a stream's logs are drawn to scale once one that is read is longer than this, or half if it is
 /// about the pace of consumers.
 const STREAMED_MAX: u64 = 24;
 
-/// From this width on, the overview has room for a column of hashes and for cards with controls beside its logs.
-pub const WIDE_OVERVIEW: f32 = 860.0;
-/// From this width on, the `topic` view has room for large cards beside its logs.
-pub const WIDE_TOPIC: f32 = 820.0;
-/// More producers than this, each above its hash, would make a compact overview too high.
-const COMPACT_PRODUCERS_MAX: usize = 3;
-
-/// A card shows what leaves no state behind for this many microseconds.
+/// A status shows what leaves no state behind for this many microseconds.
 pub const RECENT: u64 = 1_000_000;
 
 /// Everything that the view draws, without its place.
@@ -62,8 +54,6 @@ pub struct Model<'a> {
     /// What the run that this one is compared with has elsewhere. Only the overview compares owners.
     pub moved: MovedKeys,
     pub owners: Owners,
-    /// Either consumers or keys are colored. Consumers are if no keys are drawn, or several read the same records.
-    pub colors_consumers: bool,
     pub followed: Option<Followed<'a>>,
     pub spans: Vec<Span<'a>>,
     /// Offsets before a reader's start that compaction has emptied.
@@ -78,6 +68,7 @@ pub struct Model<'a> {
 pub struct Producer<'a> {
     pub name: &'a str,
     pub now: Option<&'a ProducerSnapshot>,
+    pub face: Face,
     /// The topics that it writes to at any time.
     pub topics: Vec<&'a str>,
     pub wait: Option<Wait>,
@@ -93,7 +84,7 @@ impl Producer<'_> {
 pub struct Consumer<'a> {
     pub name: &'a str,
     pub now: Option<&'a ConsumerSnapshot>,
-    pub tone: Tone,
+    pub face: Face,
     pub group: Option<&'a str>,
     /// Its place in `readers`.
     pub reader: usize,
@@ -104,8 +95,6 @@ pub struct Consumer<'a> {
 pub struct Reader<'a> {
     pub name: &'a str,
     pub is_group: bool,
-    /// The color of its first consumer.
-    pub tone: Tone,
     /// Whole topics and single partitions.
     reads: Reads<'a>,
 }
@@ -138,7 +127,7 @@ pub fn names_in_view<'a>(input: &Input<'a>, layers: Layers) -> Vec<&'a str> {
     let run = input.run();
     let in_view = |snapshot| topics_in_view(run.scenario, snapshot, input.subject, layers, run.touched);
     let mut names = in_view(run.last);
-    if names.is_empty() || layers.whole_system {
+    if names.is_empty() || layers.all_topics {
         // Topics that will be deleted keep their places until then.
         let now = in_view(run.snapshot);
         names.retain(|name| !now.contains(name));
@@ -182,6 +171,7 @@ impl<'a> Model<'a> {
         let producer = |last: &'a ProducerSnapshot| Producer {
             name: &last.name,
             now: producer_now(last),
+            face: Face::default(),
             topics: writes(run.scenario, last),
             wait: None,
         };
@@ -192,19 +182,18 @@ impl<'a> Model<'a> {
                 && is_removed_producer(run.last, last)
                 && producer_now(last).is_some_and(|now| is_removed_producer(run.snapshot, now))
         };
-        let producers =
-            run.last.producers.iter().filter(|last| !(layers.whole_system && is_removed(last))).map(producer);
+        let producers = run.last.producers.iter().filter(|last| !(layers.all_topics && is_removed(last))).map(producer);
 
         // Start with the fields that depend only on the input.
         let is_scaled =
-            !layers.whole_system && input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
+            !layers.all_topics && input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
         let names = Vec::from_iter(topics.iter().map(|topic| topic.name));
         let followed = || Followed::new(run.present(), &input.subject.viewpoint(), &names, run.future);
         let mut model = Model {
             input: *input,
             run,
             choices: run.snapshot.user_topics().map(|topic| &*topic.name).collect(),
-            producers: producers.filter(|it| layers.whole_system || is_in_view(&it.topics)).collect(),
+            producers: producers.filter(|it| layers.all_topics || is_in_view(&it.topics)).collect(),
             consumers: Vec::new(),
             readers: Vec::new(),
             bundles: logs::bundles(input).into_iter().filter(|bundle| is_shown(bundle.topic)).collect(),
@@ -212,9 +201,8 @@ impl<'a> Model<'a> {
             layers,
             split_keys: run.split_keys(),
             moved,
-            owners: if layers.whole_system { moved::owners(input) } else { Owners::default() },
-            colors_consumers: false,
-            followed: if layers.whole_system { None } else { followed() },
+            owners: if layers.all_topics { moved::owners(input) } else { Owners::default() },
+            followed: if layers.all_topics { None } else { followed() },
             spans: Vec::new(),
             emptied: Vec::new(),
             incidents: incidents::open(input),
@@ -222,10 +210,10 @@ impl<'a> Model<'a> {
             topics,
         };
 
-        // The order matters: the scale depends on the consumers, and the colors depend on the scale.
+        // The order matters: the scale and the faces depend on the consumers.
         model.find_consumers();
         model.is_scaled |= model.is_about_long_stream();
-        model.choose_colors();
+        model.choose_faces();
         model.find_waits();
         (model.spans, model.emptied) = spans::find(&model);
         Some(model)
@@ -237,10 +225,8 @@ impl<'a> Model<'a> {
         let specs: LiteMap<_, _> =
             LiteMap::from_iter(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
         let mut places = LiteMap::new_vec();
-        let tones = self.input.consumer_tones();
         for last in &run.last.consumers {
             let name = &*last.name;
-            let tone = tones.of(&last.name);
             let now = running.get(name).copied();
 
             // Combine what the consumer reads at the end of the run, what it reads now and what the scenario says.
@@ -257,7 +243,7 @@ impl<'a> Model<'a> {
             let is_in_view = topics.is_empty() || self.topics.iter().any(|topic| topics.contains(&topic.name));
             let is_removed =
                 || is_removed_consumer(run.last, last) && now.is_some_and(|now| is_removed_consumer(run.snapshot, now));
-            let is_drawn = if self.layers.whole_system { !is_removed() } else { is_in_view };
+            let is_drawn = if self.layers.all_topics { !is_removed() } else { is_in_view };
             if !is_drawn {
                 continue;
             }
@@ -268,10 +254,10 @@ impl<'a> Model<'a> {
             if reader == self.readers.len() {
                 let name = group.unwrap_or(name);
                 let is_group = group.is_some();
-                self.readers.push(Reader { name, is_group, tone, reads: Reads::new() });
+                self.readers.push(Reader { name, is_group, reads: Reads::new() });
             }
             self.readers[reader].reads.extend(read);
-            self.consumers.push(Consumer { name, now, tone, group, reader, wait: None });
+            self.consumers.push(Consumer { name, now, face: Face::default(), group, reader, wait: None });
         }
 
         // Put the members of each group next to each other, and then index their positions by partition.
@@ -301,20 +287,15 @@ impl<'a> Model<'a> {
             && topic.lanes().any(|log| log.final_end > STREAMED_MAX / if self.is_about_pace() { 2 } else { 1 })
     }
 
-    fn choose_colors(&mut self) {
-        // Without groups, the plainest form is about the records, and each position has its consumer's name on it.
-        let is_about_records = self.is_plain() && self.readers.iter().all(|reader| !reader.is_group);
-        let share_a_log = self.topics.iter().any(|topic| self.readers_of(&topic.log(0)).count() > 1);
-        let has_no_keys =
-            self.producers.is_empty() && !self.consumers.is_empty() && self.topic().log(0).records.is_empty();
-        let has_share_group = !self.run.last.share_consumers.is_empty();
-        let are_compared = (share_a_log && !is_about_records) || has_no_keys || has_share_group;
-        self.colors_consumers = (are_compared || (self.is_scaled && !self.readers.is_empty()))
-            && self.followed.is_none()
-            && !self.layers.hashing;
-        if !self.colors_consumers {
-            self.consumers.iter_mut().for_each(|consumer| consumer.tone = Tone::Ink);
-            self.readers.iter_mut().for_each(|reader| reader.tone = Tone::Ink);
+    /// The consumers choose first, because their letters also stand on their bookmarks.
+    fn choose_faces(&mut self) {
+        let subject = self.input.subject;
+        let consumers = self.consumers.iter_mut().map(|consumer| (consumer.name, &mut consumer.face));
+        let producers = self.producers.iter_mut().map(|producer| (producer.name, &mut producer.face));
+        let clients = Vec::from_iter(consumers.chain(producers));
+        let faces = Face::of_all(clients.iter().map(|(name, _)| subject.label(name)));
+        for ((name, own), face) in clients.into_iter().zip(faces) {
+            *own = Face { icon: subject.icons.get(name).and_then(|icon| parts::icon(icon)), ..face };
         }
     }
 
@@ -330,6 +311,7 @@ impl<'a> Model<'a> {
         }
         for place in 0..self.consumers.len() {
             let now = self.consumers[place].now.filter(|now| !self.conceals(ItemId::consumer(&now.name)));
+            let now = now.filter(|now| !self.run.is_resting(now));
             self.consumers[place].wait = now.and_then(|now| waits::of_consumer(self, now));
         }
     }
@@ -337,11 +319,6 @@ impl<'a> Model<'a> {
     /// In an incident, what goes on inside a client would name the cause, so it is drawn only for the selected one.
     pub fn conceals(&self, client: impl ToString) -> bool {
         self.input.subject.symptom.is_some() && self.input.subject.selection != Some(client.to_string())
-    }
-
-    pub fn key_style(&self, key: Option<&str>) -> KeyStyle {
-        let style = self.run.keys.of(key);
-        if self.colors_consumers { KeyStyle { tone: Tone::Dim, ..style } } else { style }
     }
 
     /// Whether a consumer has ended, and its group no longer keeps partitions for it.
@@ -383,7 +360,7 @@ impl<'a> Model<'a> {
     /// The first of a topic's new partitions, while no running producer knows of it.
     pub fn first_unused(&self, topic: &Topic<'_>) -> Option<u32> {
         let running =
-            self.producers.iter().filter_map(|producer| producer.now).filter(|now| producers::is_running(now));
+            self.producers.iter().filter_map(|producer| producer.now).filter(|now| producer_status::is_running(now));
         let known = *running.filter_map(|now| now.metadata.get(topic.name)).max()?;
         let is_new = (1..topic.partition_count()).contains(&(known as usize));
         (is_new && topic.log(known).end == 0 && self.input.shows_future).then_some(known)
@@ -394,26 +371,21 @@ impl<'a> Model<'a> {
         &self.topics[0]
     }
 
-    /// The logs of all partitions that exist now.
-    pub fn logs(&self) -> Vec<Log<'a>> {
-        self.topics.iter().flat_map(|topic| topic.logs()).collect()
-    }
-
     /// The topics that the user can add partitions to.
     pub fn main_topics(&self) -> &[Topic<'a>] {
-        if self.layers.whole_system { &self.topics } else { &self.topics[..1] }
+        if self.layers.all_topics { &self.topics } else { &self.topics[..1] }
     }
 
-    /// The place of the consumer that may share its card with a producer: in a pipeline, or if both have one label.
+    /// The place of the consumer that may share its avatar with a producer: in a pipeline, or if both have one label.
     pub fn application(&self, producer: usize) -> Option<usize> {
-        // The producer's buttons need a card of their own, unless they are in a menu.
-        if self.may_command() && !self.layers.whole_system {
+        // The producer's buttons need an avatar of their own, unless they are in its card.
+        if self.may_command() && !self.layers.producer_controls {
             return None;
         }
         let last = self.run.last.producer(self.producers[producer].name)?;
         let subject = self.input.subject;
         let own = engine::pipeline::consumer_of(last);
-        let may_be_namesake = !self.layers.whole_system && self.topics.len() > 1;
+        let may_be_namesake = !self.layers.all_topics && self.topics.len() > 1;
         let is_namesake = |name: &str| may_be_namesake && subject.label(name) == subject.label(&last.name);
         self.consumers.iter().position(|it| Some(it.name) == own || is_namesake(it.name))
     }
@@ -430,7 +402,7 @@ impl<'a> Model<'a> {
         ItemId::key_in(self.input.subject.selection.as_deref()?)
     }
 
-    /// The places of the readers that have a track under this log.
+    /// The places of the readers that read this log.
     pub fn readers_of(&self, log: &Log<'a>) -> impl Iterator<Item = usize> {
         let whole = (log.topic, None);
         let single = (log.topic, Some(log.number));
@@ -467,11 +439,6 @@ impl<'a> Model<'a> {
         owners.reduce(|best, next| if rank(&next) < rank(&best) { next } else { best })
     }
 
-    /// Whether a log gets no records, unless that could answer an open prediction.
-    pub fn stays_empty(&self, log: &Log<'_>) -> bool {
-        log.final_end == 0 && self.input.shows_future
-    }
-
     /// The offset that is selected in every log.
     pub fn selected_offset(&self) -> Option<u64> {
         self.input.subject.selection.as_deref()?.strip_prefix("offset:")?.parse().ok()
@@ -491,7 +458,33 @@ impl<'a> Model<'a> {
 
     /// Whether there is a single log, in the basic form.
     pub fn is_plain(&self) -> bool {
-        self.topics.len() == 1 && self.topic().lane_count() == 1 && !self.layers.offsets && !self.layers.whole_system
+        self.is_single() && !self.layers.commits && !self.layers.all_topics
+    }
+
+    /// Whether there is a single log.
+    pub fn is_single(&self) -> bool {
+        self.topics.len() == 1 && self.topic().lane_count() == 1
+    }
+
+    /// The place of a topic among those in view.
+    pub fn place_of_topic(&self, name: &str) -> Option<usize> {
+        self.topics.iter().position(|topic| topic.name == name)
+    }
+
+    /// One of the topics that a client uses now, if none of them is in view.
+    pub fn elsewhere<'b>(&self, used: &[&'b str]) -> Option<&'b str> {
+        let is_in_view = used.iter().any(|name| self.place_of_topic(name).is_some());
+        used.iter().copied().find(|name| !is_in_view && self.choices.contains(name))
+    }
+
+    /// The log of a lane.
+    pub fn log(&self, (topic, number): world::LaneKey) -> Log<'a> {
+        self.topics[topic].log(number)
+    }
+
+    /// Whether a step's text or a figure's note points at something whose name starts like this.
+    pub fn is_named(&self, start: &str) -> bool {
+        self.input.subject.named.iter().any(|name| name.starts_with(start))
     }
 
     /// Whether the picture may use a term.
@@ -507,39 +500,6 @@ impl<'a> Model<'a> {
     /// Whether the user may give commands.
     pub fn may_command(&self) -> bool {
         viewkit::buttons::has_any(self.input.subject)
-    }
-
-    /// Whether the cards have only a name and a state. A large card also has rows for details and buttons.
-    ///
-    /// Cards are small if the picture is narrow, or if the logs show the details instead.
-    pub fn has_small_cards(&self) -> bool {
-        !self.has_controls() && (self.input.size.width < WIDE_TOPIC || self.layers.contents)
-    }
-
-    /// Whether cards can contain controls. Controls must not move when a client or partition is added.
-    pub fn has_controls(&self) -> bool {
-        self.layers.whole_system || self.may_command()
-    }
-
-    /// Whether there is room for lines to all partitions in a producer's metadata, even those it has not written to.
-    pub fn has_unused_routes(&self) -> bool {
-        !self.layers.whole_system && !self.has_small_cards()
-    }
-
-    /// Whether the view is being measured, so that it must not spread over the height that it is given.
-    pub fn is_measured(&self) -> bool {
-        self.input.size.height > UNLIMITED / 2.0
-    }
-
-    /// Whether this is an overview without controls, too narrow for a column of hashes but wider than a phone.
-    pub fn is_condensed(&self) -> bool {
-        let size = self.input.size;
-        self.layers.whole_system && !self.may_command() && !size.is_narrow() && size.width < WIDE_OVERVIEW
-    }
-
-    /// Whether such an overview keeps its three columns, with narrow cards and each hash below its producer.
-    pub fn is_compact(&self) -> bool {
-        self.is_condensed() && self.producers.len() <= COMPACT_PRODUCERS_MAX
     }
 
     /// Whether the focus names this client or group.

@@ -1,334 +1,285 @@
-//! Draws a box (card) for each producer in the topic view.
+//! Describes the producers: their wires, the records that they are sending, and their buttons.
 
-use std::rc::Rc;
-
-use analysis::errors::error_name;
-use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
+use engine::NodeId;
+use engine::event::Decision;
+use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState, TransactionSnapshot};
 use engine::transaction::ClientState;
-use engine::{Command, Event, EventKind, Moment, NodeId, Time};
 use messages::{tr, trn};
-use moves::actions;
-use moves::actions::Verb;
-use picture::{Area, ItemId, Part, Picture, Tone};
+use moves::actions::{self, Offer, Verb};
+use parts::Status;
+use parts::client::State;
+use parts::record::Record;
+use parts::wire::Look;
+use picture::marks::KeyStyle;
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Segment, Tone};
 use viewkit::buttons::is_listed;
-use viewkit::status::Status;
-use viewkit::terms::Term;
-use viewkit::{Find, Font, Input, Kind, Offers, events, explain, role};
+use viewkit::events::{self, Sent};
+use viewkit::logs::{self, Log, RecordIds};
+use viewkit::{Offers, Press, libraries};
+use world::{Client, Group, Rank, Sending};
 
-use super::card::{self, Card, Client};
+use super::attention::{self, Attention};
 use super::client_topics::writes;
-use super::follow;
-use super::layout::Layout;
-use super::model::{Model, Producer, recent_commands};
-use super::routes::{self, tray};
-use super::words::{self, Noun};
-use super::{card_lines, pipeline};
+use super::model::{Model, Producer};
+use super::producer_status::{self, family, has_ended, is_running};
+use super::{follow, hashing, links, records, waits, words};
 
+/// The most producers in one picture.
+const PRODUCERS_MAX: usize = 16;
+/// The most records that keep their identity behind the tile that counts them.
+const HIDDEN_MAX: usize = 3;
+/// What a producer's main button does. It is the first of these that is possible.
+const MAIN_VERBS: [Verb; 5] = [Verb::Restart, Verb::Unfreeze, Verb::Send, Verb::Abort, Verb::Crash];
 const PAUSE: &[Verb] = &[Verb::StopSending, Verb::ResumeSending];
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    routes::draw(picture, model, layout);
-    for (place, area) in &layout.producers.shown {
-        draw_card(picture, model, layout, &model.producers[*place], *area);
+/// The id of the avatar that a producer's records come from. That of an application is its consumer's.
+pub fn avatar_id(model: &Model<'_>, place: usize) -> String {
+    match model.application(place) {
+        Some(consumer) => ItemId::consumer(model.consumers[consumer].name).into(),
+        None => ItemId::producer(model.producers[place].name).into(),
     }
-    let client = |place: usize| (model.producers[place].name, Tone::Ink, model.producers[place].now.is_some());
-    card::draw_folded(picture, model, Noun::Producer, &layout.producers.folded, &client, &|_| Vec::new());
 }
 
-/// Gives an application's card, which is drawn as its consumer's, the name of its producer too.
-pub fn name_shared_cards(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    for (place, area) in &layout.producers.shown {
-        let Some((consumer, _)) = layout.consumers.shown.iter().find(|(_, card)| card == area) else { continue };
-        let id = ItemId::consumer(model.consumers[*consumer].name).to_string();
-        if let Some(card) = picture.items.iter_mut().find(|item| item.id == id) {
-            let name = ItemId::producer(model.producers[*place].name).to_string();
-            Rc::make_mut(card).names.push((name, Tone::Ink));
+/// The id of the request that ends a transaction.
+pub fn request_id(transaction: &TransactionSnapshot) -> String {
+    format!("end-request:{}", transaction.transactional_id)
+}
+
+/// The places of the topics in view that a producer writes to at any time.
+pub fn written(model: &Model<'_>, producer: &Producer<'_>) -> Vec<usize> {
+    let places = 0..model.topics.len();
+    let is_undecided = |place: usize| producer.topics.is_empty() && place == 0;
+    places.filter(|place| producer.topics.contains(&model.topics[*place].name) || is_undecided(*place)).collect()
+}
+
+/// A group without a frame for each producer that is not part of an application.
+pub fn groups(
+    model: &Model<'_>,
+    attention: &Attention<'_>,
+    topics: &[world::Topic],
+    ids: &mut RecordIds,
+) -> Vec<Group> {
+    let places = (0..model.producers.len()).filter(|place| model.application(*place).is_none());
+    let producers = Vec::from_iter(places.map(|place| &model.producers[place]));
+    let priorities = Vec::from_iter(producers.iter().map(|producer| attention.producer(model, producer)));
+    let group = |(producer, rank): (&Producer<'_>, Rank)| {
+        let members = vec![describe(model, producer, rank, topics, ids)];
+        Group { members, writes: written(model, producer), ..Group::default() }
+    };
+    producers.into_iter().zip(attention::ranks(&priorities, PRODUCERS_MAX)).map(group).collect()
+}
+
+fn describe(
+    model: &Model<'_>,
+    producer: &Producer<'_>,
+    rank: Rank,
+    topics: &[world::Topic],
+    ids: &mut RecordIds,
+) -> Client {
+    let id = ItemId::producer(producer.name).to_string();
+    let name = model.input.subject.label(producer.name);
+    let mut client =
+        Client::new(Item::new(&id).named(&id, Tone::Ink), producer.name, name, producer.face.clone(), rank);
+    client.has_started = producer.now.is_some();
+    let Some(now) = producer.now.filter(|_| rank.is_some()) else {
+        return super::consumers::starting_later(model, client);
+    };
+
+    let send = model.followed.as_ref().and_then(|followed| follow::next_record(followed, model, now));
+    let offers = producer_status::offers(&model.input, producer.name, send);
+    let entries = library_entries(model, producer.name);
+    let has_other_library = model.producers.iter().filter_map(|other| other.now).any(|other| &*other.client != "java");
+    client.status = producer_status::line(model, now, has_other_library && entries.is_empty());
+    client.buttons = match model.layers.producer_controls {
+        true => full_controls(model, (&id, name), now, &offers, entries),
+        false => buttons(model, (&id, name), &offers),
+    };
+
+    let usual = Status::new(words::sent(now.sent_count), Tone::Dim);
+    let label = tr!(
+        "{label}: {value}",
+        label = tr!("Producer {name}"),
+        value = client.status.as_ref().unwrap_or(&usual).wordings[0]
+    );
+    client.item = offers.attach(client.item.label(label));
+    client.is_selected = model.input.subject.selection.as_ref() == Some(&id);
+    client.state = Some(match (now.process, now.state, now.client_state) {
+        (ClientProcess::Crashed, ..) => State::Crashed,
+        (ClientProcess::Frozen, ..) => State::Paused,
+        (_, ProducerState::Closed, _) => State::Absent,
+        (.., Some(ClientState::FatalError)) => State::Fenced,
+        _ if client.status.as_ref().is_some_and(|status| status.tone == Tone::Accent) => State::New,
+        _ => State::Running,
+    });
+    producer.wait.iter().for_each(|wait| waits::attach(&model.input, wait, &mut client));
+    client.dial = model.layers.dial.then(|| hashing::dial(model, producer.name));
+    add_traffic(model, producer, &mut client, topics, ids);
+    client
+}
+
+/// Gives a client the wires of a producer, and the records that are on their way.
+pub fn add_traffic(
+    model: &Model<'_>,
+    producer: &Producer<'_>,
+    client: &mut Client,
+    topics: &[world::Topic],
+    ids: &mut RecordIds,
+) {
+    let is_here = |now: &&ProducerSnapshot| model.elsewhere(&writes(model.run.scenario, now)).is_none();
+    let Some(now) = producer.now.filter(is_here) else { return };
+    let node = NodeId::Producer { name: now.name.clone() };
+    let route = route_of_key(model, now);
+    for place in written(model, producer) {
+        // A producer writes only to partitions that are in its metadata. A concealed producer must not reveal which.
+        let topic = &model.topics[place];
+        let known = now.metadata.get(topic.name).filter(|_| !model.conceals(ItemId::producer(producer.name)));
+        let lanes =
+            topics[place].lanes.iter().filter(|lane| lane.exists && known.is_none_or(|count| lane.number < *count));
+        let with_look = |log: Log<'_>| match route {
+            _ if has_ended(now) => Look::Unused,
+            Some((topic, number, tone)) if (topic, number) == (log.topic, log.number) => Look::Carrying(tone),
+            _ => carried(model, producer.name, &log).map_or(Look::Resting, Look::Carrying),
+        };
+        let drawn = lanes.filter(|lane| lane.rank.is_some());
+        let logs = Vec::from_iter(drawn.map(|lane| (topic.log(lane.number), with_look(topic.log(lane.number)))));
+        if topic.now.is_some() {
+            client.connections.push(links::connection(model, &node, place, &logs, &client.connections));
         }
     }
+    client.sending = sending(model, producer.name, ids);
 }
 
-pub fn has_ended(producer: &ProducerSnapshot) -> bool {
-    producer.process == ClientProcess::Crashed || producer.state == ProducerState::Closed
+/// The color of the record that is on its way from a producer to a log, or that is landing there.
+fn carried(model: &Model<'_>, producer: &str, log: &Log<'_>) -> Option<Tone> {
+    let mut bundles = model.bundles.iter();
+    let waiting = bundles.find(|it| (it.producer, it.topic, it.partition) == (producer, log.topic, log.number));
+    let newest = log.records.last().filter(|entry| *entry.record.producer == *producer);
+    let landing = newest.filter(|entry| model.input.cue.is_some() && entry.appended.time == model.input.now);
+    let record = waiting
+        .and_then(|bundle| bundle.records.first())
+        .map(|(record, _)| *record)
+        .or(landing.map(|entry| &*entry.record))?;
+    Some(model.run.keys.of(logs::key_of(record)).tone)
 }
 
-pub fn is_running(producer: &ProducerSnapshot) -> bool {
-    producer.process == ClientProcess::Running && producer.state == ProducerState::Ready
+/// The partition that the followed key maps to now, if the producer has sent that key.
+fn route_of_key<'a>(model: &Model<'a>, producer: &ProducerSnapshot) -> Option<(&'a str, u32, Tone)> {
+    let followed =
+        model.followed.as_ref().filter(|_| is_running(producer) && !is_idle_copier(model, &producer.name))?;
+    let mut own = model.run.past.iter().filter_map(events::sent).filter(|sent| *sent.producer == *producer.name);
+    let Sent { record, partition: sent_to, decision, .. } = own.rfind(|sent| followed.includes(sent.record))?;
+    let client = partitioner::client(&producer.client)?.with_configs(|name| producer.configs.get(name).map(|it| &**it));
+    let partition = match decision {
+        Decision::Hashed { .. } => client.partition(record.key.as_deref(), *producer.metadata.get(&sent_to.topic)?)?,
+        _ => sent_to.partition,
+    };
+    Some((&sent_to.topic, partition, follow::style(followed, model.run).tone))
 }
 
-/// Returns a status such as "Sees 3 partitions" if the topic gains partitions. A stale count is a warning.
-fn knowledge(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Status> {
-    let topic = model.topic();
-    let spec = model.run.scenario.topics.iter().find(|spec| spec.name == topic.name)?;
-    let known = *producer.metadata.get(topic.name)? as usize;
-    spec.partitions.filter(|first| (*first as usize) < topic.lane_count())?;
-    if model.conceals(ItemId::producer(&producer.name)) {
+/// Whether a producer only forwards what a consumer reads, and that consumer has stopped.
+fn is_idle_copier(model: &Model<'_>, producer: &str) -> bool {
+    let snapshot = model.run.snapshot;
+    let stopped = snapshot.consumers.iter().filter(|consumer| consumer.is_paused || actions::has_ended(consumer));
+    let mut copies = stopped.filter_map(|consumer| model.run.starts.consumer(&consumer.name, snapshot.moment)?.copy_to);
+    copies.any(|copy| copy.producer == producer)
+}
+
+/// One tile for all records that a producer holds. It shows a single record, or else their number.
+fn sending(model: &Model<'_>, producer: &str, ids: &mut RecordIds) -> Option<Sending> {
+    let bundles = model.bundles.iter().filter(|bundle| bundle.producer == producer);
+    let count = Some(bundles.clone().map(|bundle| bundle.count).sum::<u64>()).filter(|count| *count > 0)?;
+    let mut waiting = Vec::from_iter(
+        bundles.flat_map(|bundle| bundle.records.iter().take(HIDDEN_MAX + 1)).map(|(record, _)| *record),
+    );
+    waiting.sort_by_cached_key(|record| std::cmp::Reverse(record.id));
+    waiting.truncate(HIDDEN_MAX + 1);
+
+    // A paused picture hides a record that was sent at this exact moment, as often happens with a fixed rate.
+    let single = waiting.first().filter(|_| count == 1);
+    if single.is_some_and(|it| it.timestamp == model.input.now) && !model.may_command() && model.input.cue.is_none() {
         return None;
     }
-    let tone = if known < topic.partition_count() { Tone::Warn } else { Tone::Dim };
-    let status = Status::new(trn!(known, "Sees {known} partition", "Sees {known} partitions"), tone);
-    Some(status.or(tr!("Sees {partitions}", partitions = known)))
+    let counted = Record { key: vec![format!("× {count}"), count.to_string()], ..Record::new("", KeyStyle::KEYLESS) };
+    let record = single.map_or(counted, |record| records::tile(model, record));
+    let mut items = Vec::from_iter(waiting.iter().map(|record| Item::new(ids.claim(record))));
+    if items.is_empty() {
+        items.push(Item::new(format!("bundle:{producer}")));
+    }
+    items[0].label = Some(trn!(records = count, "{records} record on the way", "{records} records on the way"));
+    Some(Sending { items, record })
 }
 
-/// Returns the producer that an event's lost response was addressed to.
-pub fn missed_response(event: &Event) -> Option<&str> {
-    let EventKind::MessageLost { message } = &event.kind else { return None };
-    let NodeId::Producer { name } = &message.to else { return None };
-    Some(name)
+/// The entries of the menu that selects a producer's client library.
+fn library_entries(model: &Model<'_>, producer: &str) -> Vec<Segment> {
+    if !model.layers.producer_controls || !model.may_command() {
+        return Vec::new();
+    }
+    let mut entries = libraries::producer_entries(model.run.state(), producer);
+    if !entries.is_empty() {
+        entries.push(libraries::search_entry(producer));
+    }
+    entries
 }
 
-/// Returns the latest command if no record has been sent since.
-///
-/// The command's age is ignored, because playback skips idle periods.
-fn command_without_traffic<'a>(input: &Input<'a>) -> Option<&'a Command> {
-    use EventKind::{BatchAppended, RecordPartitioned, SendFailed};
-    let is_traffic =
-        |kind: &EventKind| matches!(kind, RecordPartitioned { .. } | BatchAppended { .. } | SendFailed { .. });
-    let mut quiet = input.run().past.iter().rev().take_while(|event| !is_traffic(&event.kind));
-    quiet.find_map(events::command)
+fn stopped() -> &'static str {
+    tr!("The producer is not running. Restart it first.")
 }
 
-/// Whether a producer has lost no response since the latest command to drop one.
-fn is_drop_pending(input: &Input<'_>, producer: &str) -> bool {
-    let past = input.run().past.iter().rev();
-    let since_loss = past.take_while(|event| missed_response(event) != Some(producer));
-    since_loss
-        .filter_map(events::command)
-        .any(|command| matches!(command, Command::DropResponse { producer: name } if name == producer))
+/// The menu of libraries. That of a producer that has stopped keeps its place, and says why it cannot switch.
+fn library_menu(
+    model: &Model<'_>,
+    (id, name): (&str, &str),
+    now: &ProducerSnapshot,
+    mut entries: Vec<Segment>,
+) -> Option<Control> {
+    let chosen = entries.iter().find(|entry| entry.is_on);
+    let current = chosen.map_or(producer_status::library_name(&now.client), |entry| &entry.label).to_owned();
+    if model.may_command() && !is_running(now) {
+        let refusal = Action::Refuse(stopped().to_owned());
+        entries = vec![Press::MENU.entry(&current, refusal)];
+    }
+    if entries.is_empty() {
+        return None;
+    }
+    let kind = ControlKind::Menu(entries, ButtonStyle::text(family(&current), ButtonVariant::Plain));
+    Some(Control::new(format!("{id}/library"), tr!("Library: {name}"), kind).named(Press::MENU.on(id)))
 }
 
-/// A command that a producer's status confirms, because its effect may come much later.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Confirmation {
-    Sending,
-    Stopped,
-    /// The `close()` call waits while the application is blocked in another call.
-    WillClose,
-    /// So do `commitTransaction()` and `abortTransaction()`.
-    WillCommit,
-    WillAbort,
-    WillLoseAck,
-}
+/// Send, the buttons that end a transaction, and the library menu.
+fn full_controls(
+    model: &Model<'_>,
+    (id, name): (&str, &str),
+    now: &ProducerSnapshot,
+    offers: &Offers,
+    entries: Vec<Segment>,
+) -> Vec<Control> {
+    let button = |verbs: &[Verb]| offers.button(id, name, verbs).filter(|_| model.may_command());
 
-fn confirmation(input: &Input<'_>, producer: &str) -> Option<Confirmation> {
-    let is_blocked = || {
-        let now = input.run().snapshot.producer(producer);
-        now.is_some_and(|now| now.waiting_count > 0 && now.client_state == Some(ClientState::InTransaction))
+    // A producer that cannot send offers the way out instead.
+    let main = match MAIN_VERBS.into_iter().find(|verb| offers.is_possible(*verb)) {
+        Some(Verb::Restart | Verb::Unfreeze) => button(&[Verb::Restart, Verb::Unfreeze]),
+        Some(Verb::Abort) | None => button(&[Verb::Send]),
+        Some(verb) => button(&[verb]),
     };
-    recent_commands(input).chain(command_without_traffic(input)).find_map(|command| match command {
-        Command::SetWorkload { producer: name, workload } if name == producer => {
-            Some(if workload.is_some() { Confirmation::Sending } else { Confirmation::Stopped })
-        }
-        Command::ResumeWorkload { producer: name } if name == producer => Some(Confirmation::Sending),
-        Command::Close { producer: name, .. } if name == producer => Some(Confirmation::WillClose),
-        Command::CommitTransaction { producer: name, .. } if name == producer => {
-            is_blocked().then_some(Confirmation::WillCommit)
-        }
-        Command::AbortTransaction { producer: name, .. } if name == producer => {
-            is_blocked().then_some(Confirmation::WillAbort)
-        }
-        Command::DropResponse { producer: name } if name == producer => {
-            is_drop_pending(input, producer).then_some(Confirmation::WillLoseAck)
-        }
-        _ => None,
-    })
-}
 
-/// Only a running producer confirms a command, and only if the user can have given it.
-fn shown_confirmation(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Confirmation> {
-    let may_confirm = input.subject.may_adjust("commands") && is_running(producer);
-    if may_confirm { confirmation(input, &producer.name) } else { None }
-}
-
-/// Returns the actions on a producer. `send` is the record that its Send button writes.
-pub fn offers(input: &Input<'_>, producer: &str, send: Option<Command>) -> Offers {
-    Offers::of(input, |state| {
-        let mut offers = actions::producer(state, producer, send);
-        // Drops do not add up, so a second one would change nothing.
-        if confirmation(input, producer) == Some(Confirmation::WillLoseAck) {
-            offers.retain(|offer| offer.verb != Verb::DropResponse);
-        }
-        offers
-    })
-}
-
-/// Returns a producer's status, or `None` if it is running normally.
-pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> {
-    let sent = producer.sent_count;
-    let waiting = producer.waiting_count;
-    let failed = producer.failed_count;
-
-    // A command that the user has just given is confirmed before any other state is shown.
-    if let Some(confirmation) = shown_confirmation(input, producer) {
-        let word = match confirmation {
-            Confirmation::Sending => tr!("Sending"),
-            Confirmation::Stopped => tr!("Stopped"),
-            Confirmation::WillClose => tr!("Will close"),
-            Confirmation::WillCommit => tr!("Will commit"),
-            Confirmation::WillAbort => tr!("Will abort"),
-            Confirmation::WillLoseAck => tr!("Will lose an ack"),
-        };
-        // The confirmation takes the place of "In a transaction", so it keeps that status's color.
-        let tone = if producer.client_state == Some(ClientState::InTransaction) { Tone::Warn } else { Tone::Accent };
-        return Some(Status::new(format!("{word} · {}", words::sent(sent)), tone).or(word));
-    }
-
-    // The first case that applies wins, so a producer that has stopped does not report its records.
-    Some(match (producer.process, producer.state, producer.client_state) {
-        (ClientProcess::Crashed, ..) => Status::new(tr!("Crashed"), Tone::Bad),
-        (ClientProcess::Frozen, ..) => Status::new(tr!("Frozen"), Tone::Warn),
-        (_, ProducerState::Closed, _) => Status::new(tr!("Closed"), Tone::Dim),
-        (_, ProducerState::Closing, _) => Status::new(tr!("Closing"), Tone::Warn),
-        (.., Some(ClientState::FatalError)) => Status::new(tr!("Failed"), Tone::Bad),
-        (.., Some(ClientState::AbortableError)) => Status::new(tr!("Must abort"), Tone::Bad),
-        _ if waiting > 0 => {
-            Status::new(trn!(count = waiting, "{records} waiting", "{records} waiting", records = waiting), Tone::Warn)
-        }
-        // The client learns of the timeout only from its next call.
-        (.., Some(ClientState::InTransaction)) if has_timed_out(input, producer) => {
-            Status::new(tr!("Transaction timed out"), Tone::Bad).or(tr!("Timed out"))
-        }
-        (.., Some(ClientState::InTransaction)) => {
-            Status::new(tr!("In a transaction"), Tone::Warn).or(tr!("Open" as "transaction state"))
-        }
-        (.., Some(ClientState::CommittingTransaction)) => {
-            Status::new(tr!("Committing"), Tone::Warn).or(tr!("Commit" as "end of a transaction"))
-        }
-        (.., Some(ClientState::AbortingTransaction)) => {
-            Status::new(tr!("Aborting"), Tone::Warn).or(tr!("Abort" as "end of a transaction"))
-        }
-        _ if failed > 0 => {
-            Status::new(trn!(count = failed, "{sends} failed", "{sends} failed", sends = failed), Tone::Bad)
-        }
-        _ if offers(input, &producer.name, None).action(Verb::ResumeSending).is_some() => {
-            Status::new(tr!("Stopped"), Tone::Dim)
-        }
-        _ => return None,
-    })
-}
-
-fn has_timed_out(input: &Input<'_>, producer: &ProducerSnapshot) -> bool {
-    let own = explain::RunEntity::Producer(producer.name.clone());
-    let explanations = input.explanations();
-    let is_own_timeout = |it: &explain::Explanation| it.kind == Kind::TransactionTimedOut && it.subjects.contains(&own);
-    !producer.transaction_partitions.is_empty() && explanations.iter().any(is_own_timeout)
-}
-
-fn library_name(id: &str) -> &str {
-    partitioner::client(id).map_or(id, |client| client.name)
-}
-
-/// Returns the library in a name such as "librdkafka · murmur2_random".
-fn family(name: &str) -> &str {
-    name.split_once(" · ").map_or(name, |(library, _)| library)
-}
-
-/// Returns a status that shows the age of the open transaction, or the producer's last change of library.
-fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
-    let run = model.run;
-    let seconds = |micros: u64| messages::short_duration(micros / 1_000_000 * 1_000_000);
-    if now.client_state == Some(ClientState::InTransaction) {
-        let own =
-            run.snapshot.transactions.iter().find(|it| Some(&it.transactional_id) == now.transactional_id.as_ref())?;
-        if own.partitions.is_empty() {
-            return None;
-        }
-        let age = model.input.now.since(own.started?).0;
-        let words = if age < 1_000_000 {
-            tr!("Transaction open").to_owned()
-        } else {
-            tr!("Transaction open for {duration}", duration = seconds(age))
-        };
-        return Some(
-            Status::new(words, Tone::Dim)
-                .or(tr!("In a transaction"))
-                .or(tr!("In transaction"))
-                .or(tr!("Open" as "transaction state")),
-        );
-    }
-
-    // Compare the library with the one that the producer used before its latest start.
-    let is_start = |command: &Command| matches!(command, Command::Producer(spec) if *spec.name == *now.name);
-    let start = run.past.iter().rfind(|event| events::command(event).is_some_and(is_start))?.moment;
-    let before = run.starts.producer(&now.name, Moment { time: Time(start.time.0.checked_sub(1)?), ..start })?;
-    let library = Some(library_name(&before.client)).filter(|library| *library != library_name(&now.client))?;
-    if !model.may_command() {
-        // There is no library selector here, so the status must show the current library.
-        let present = library_name(&now.client);
-        // Translators: The current and the previous client library of a producer.
-        let status = Status::new(tr!("{present}, was {library}"), Tone::Dim).or(present);
-        // The name may be "library · partitioner". Prefer the partitioner, which says more about the change.
-        return Some(present.rsplit(" · ").fold(status, |status, part| status.or(part)));
-    }
-    if family(library) == family(library_name(&now.client)) {
-        let dated = Status::new(tr!("Partitioner changed at {time}", time = seconds(start.time.0)), Tone::Dim);
-        return Some(dated.or(tr!("Partitioner changed")).or(words::sent(now.sent_count)));
-    }
-    let dated = Status::new(tr!("Switched from {library} at {time}", time = seconds(start.time.0)), Tone::Dim);
-    Some(dated.or(tr!("Switched from {library}")).or(words::sent(now.sent_count)))
-}
-
-/// Returns the default status: the kind of producer and the number of records sent.
-fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
-    let library = library_name(&now.client);
-    let (kind, brief) = match now.transactional_id {
-        // Translators: A transactional producer that uses this client library.
-        Some(_) => (tr!("Transactional {library}"), tr!("Transactional")),
-        None => (tr!("{library} producer"), library),
+    // A crash disables the buttons of a transaction, and leaves them in their places.
+    let ending = |verb: Verb| {
+        let disabled = || Offers::always(vec![Offer { verb, commands: Err(stopped()) }]).button(id, name, &[verb]);
+        let is_transactional = model.may_command() && now.transactional_id.is_some();
+        button(&[verb]).or_else(|| if is_transactional { disabled() } else { None })
     };
-    let sent = words::sent(now.sent_count);
-
-    // A small card omits the library if every producer uses the Java client.
-    let are_all_java = || model.producers.iter().filter_map(|it| it.now).all(|it| &*it.client == "java");
-    let omits_library = model.has_small_cards() && are_all_java() && now.transactional_id.is_none();
-
-    // Each status lists shorter wordings for narrow cards.
-    if model.conceals(ItemId::producer(&now.name)) {
-        Status::new(tr!("Select to examine"), Tone::Dim).or(sent).or(now.sent_count.to_string())
-    } else if !model.knows(Term::Producer) {
-        Status::new(sent, Tone::Dim)
-    } else if omits_library {
-        let words = match now.sent_count {
-            _ if role::is_in_label(model.input.subject, &now.name, "producer") => sent.clone(),
-            0 => tr!("Producer").to_owned(),
-            _ => format!("{} · {sent}", tr!("Producer")),
-        };
-        Status::new(words, Tone::Dim).or(sent).or(now.sent_count.to_string())
-    } else if now.sent_count == 0 {
-        Status::new(kind, Tone::Dim).or(brief).or(tr!("Idle"))
-    } else {
-        Status::new(format!("{kind} · {sent}"), Tone::Dim)
-            .or(format!("{brief} · {sent}"))
-            .or(if model.has_small_cards() || model.is_compact() { brief } else { &sent })
-            .or(sent)
-            .or(now.sent_count.to_string())
-    }
+    let menu = library_menu(model, (id, name), now, entries);
+    [main, ending(Verb::Commit), ending(Verb::Abort), menu].into_iter().flatten().collect()
 }
 
-/// Returns a producer's error. A narrow card says what the error means, because a truncated name says nothing.
-fn notice(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
-    let error = Status::new(error_name(now.client_error.as_ref()?), Tone::Bad);
-    let own = explain::RunEntity::Producer(now.name.clone());
-    let is_fenced = model.input.explanations().iter().any(|it| it.kind == Kind::Fenced && it.waiters.contains(&own));
-    Some(error.or(match now.client_state {
-        _ if is_fenced => tr!("Fenced"),
-        Some(ClientState::AbortableError) => tr!("Must abort"),
-        _ => tr!("Failed"),
-    }))
-}
-
-fn is_sending_in_transaction(now: &ProducerSnapshot) -> bool {
-    is_running(now) && now.waiting_count == 0 && now.client_state == Some(ClientState::InTransaction)
-}
-
-/// Returns the buttons of a card in `topic`, the most important first.
-fn buttons(model: &Model<'_>, offers: &Offers) -> Vec<&'static [Verb]> {
+/// The buttons that a step allows, the most important first.
+fn buttons(model: &Model<'_>, (id, name): (&str, &str), offers: &Offers) -> Vec<Control> {
     let is_allowed = |verb: Verb| is_listed(model.input.subject, verb);
     let mut buttons: Vec<&[Verb]> = if is_allowed(Verb::Close) && !is_allowed(Verb::Crash) {
         vec![&[Verb::Close, Verb::Restart], &[Verb::Send], &[Verb::Commit], PAUSE]
     } else {
         vec![&[Verb::Send], &[Verb::Unfreeze], &[Verb::Crash, Verb::Restart], &[Verb::Commit], PAUSE]
     };
-
     buttons.retain(|verbs| model.may_command() && verbs.iter().any(|verb| is_allowed(*verb)));
 
     // Perhaps only one button fits, so the first must be one that does something.
@@ -336,78 +287,5 @@ fn buttons(model: &Model<'_>, offers: &Offers) -> Vec<&'static [Verb]> {
     if let Some(first) = buttons.iter().position(is_usable) {
         buttons[..=first].rotate_right(1);
     }
-    buttons
-}
-
-fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, producer: &Producer<'_>, area: Area) {
-    let id = ItemId::producer(producer.name).to_string();
-    let now = match producer.now {
-        None => return picture.add(card::reserved(model, &id, producer.name, area, Tone::Ink)),
-        Some(_) if layout.is_of_consumer(area) => return,
-        Some(now) => now,
-    };
-    let lines = card_lines::of_producer(model, producer, area.width).lines(area);
-    let mut card = if model.has_small_cards() { Card::small(area) } else { Card::large(area, lines) };
-    let name = model.input.subject.label(producer.name);
-    if !layout.is_beside && area.holds(tray(model, area)) {
-        card.reserve(tray(model, area).inset(-4.0, 0.0));
-    }
-
-    // Buttons beside the text come first, because they decide how wide the lines are.
-    let send = model.followed.as_ref().and_then(|followed| follow::next_record(followed, model, now));
-    let offers = offers(&model.input, producer.name, send);
-    let buttons = if model.layers.whole_system { Vec::new() } else { buttons(model, &offers) };
-    if area.width >= card_lines::INLINE_BUTTONS && !buttons.is_empty() {
-        card.place_inline_buttons(picture, (&id, name), &offers, &buttons);
-    }
-
-    let usual = usual_status(model, now);
-    let elsewhere = layout
-        .elsewhere(model, &writes(model.run.scenario, now))
-        .map(|topic| Status::new(tr!("Writes to {topic}"), Tone::Dim).or(tr!("Other topic")));
-    let state = match status(&model.input, now) {
-        state if !model.layers.whole_system => state.or(elsewhere).or_else(|| knowledge(model, now)),
-        // The age of a transaction must not take the place of a confirmation.
-        Some(state) if is_sending_in_transaction(now) && shown_confirmation(&model.input, now).is_some() => {
-            Some(Status { tone: Tone::Accent, ..state })
-        }
-        // An open transaction is normal here, so show its age instead of a warning.
-        Some(state) if state.tone != Tone::Warn || !is_sending_in_transaction(now) => Some(state),
-        state => history(model, now).or(state),
-    };
-    let label =
-        tr!("{label}: {value}", label = tr!("Producer {name}"), value = state.as_ref().unwrap_or(&usual).wordings[0]);
-    let details = (card.body.width > 0.0 && !model.layers.whole_system)
-        .then(|| Part::from(Font::SMALL.left(card.body, &usual.wordings).dim()));
-    // If the card has only one status line, use that line to confirm the record that the user has just sent.
-    let is_send = |command: &Command| matches!(command, Command::Send { producer: name, .. } if name == producer.name);
-    let has_sent = details.is_none()
-        && model.may_command()
-        && is_running(now)
-        && recent_commands(&model.input).next().is_some_and(is_send);
-    let state = has_sent.then(|| Status::new(words::sent(now.sent_count), Tone::Accent)).or(state);
-    let mut client = Client {
-        id,
-        name,
-        label,
-        suffix: None,
-        tone: pipeline::tone(model, now),
-        status: state.unwrap_or(if details.is_some() { Status::new("", Tone::Dim) } else { usual }),
-        has_ended: has_ended(now),
-        part: card::part(&model.input, &explain::RunEntity::Producer(now.name.clone())),
-        notice: notice(model, now),
-        wait: producer.wait.as_ref(),
-        offers,
-        menu: Vec::new(),
-        buttons: &buttons,
-    };
-    if let Some(overview) = model.layers.overview {
-        let has_switch = (overview.place_controls)(picture, model, now, &client.offers, lines.rows);
-        // If the card opens an editor, that editor already contains the library selector.
-        if !has_switch && !model.input.subject.options.opens_cards {
-            client.menu = (overview.library_entries)(model, producer.name);
-        }
-        card = Card::with_menu(picture, &model.input, &client, area, lines);
-    }
-    card.draw(picture, &model.input, &client, Vec::from_iter(details));
+    buttons.into_iter().filter_map(|verbs| offers.button(id, name, verbs)).collect()
 }

@@ -8,7 +8,6 @@ use viewkit::{Input, Run, explain};
 
 use super::client_topics::{assigned, is_share};
 use super::model::Model;
-use super::pipeline;
 use super::words::{self, Noun};
 
 /// Consumers that the summary names one by one.
@@ -23,7 +22,7 @@ pub fn record_count(run: &Run<'_>, log: &Log<'_>) -> u64 {
 /// Describes the first topic and its consumers, followed by any problems.
 pub fn describe(model: &Model<'_>) -> String {
     let topic = model.topic();
-    let mut sentences = Vec::from_iter(model.layers.whole_system.then(|| inventory(model)));
+    let mut sentences = Vec::from_iter(model.layers.all_topics.then(|| inventory(model)));
     sentences.push(of_topic(&model.input, topic));
     let count = |name| spans::count(&model.spans, topic.name, name) + spans::count(&model.emptied, topic.name, name);
     if let records @ 1.. = count("skipped") {
@@ -32,14 +31,15 @@ pub fn describe(model: &Model<'_>) -> String {
     if let records @ 1.. = count("duplicates") {
         sentences.push(tr!("Records processed twice: {records}."));
     }
-    for (topic, count) in pipeline::counts(model) {
+    for topic in model.topics.iter().map(|topic| topic.name) {
+        let Some(count) = topics::duplicates_written(model.run.present(), topic) else { continue };
         sentences.push(tr!("Duplicates written to {topic}: {count}."));
     }
     messages::paragraph(&sentences)
 }
 
 /// Says what a topic contains, and how far its consumers have read.
-pub fn of_topic(input: &Input<'_>, topic: &Topic<'_>) -> String {
+fn of_topic(input: &Input<'_>, topic: &Topic<'_>) -> String {
     let run = input.run();
     let records: u64 = topic.logs().map(|log| record_count(run, &log)).sum();
     let in_flight = bundles::in_flight(&logs::bundles(input), topic.name);

@@ -1,29 +1,40 @@
-//! Chooses the engine's timer that each card counts down.
+//! Chooses the engine's timer that each client and broker counts down.
 
+use engine::Duration;
 use engine::snapshot::{BrokerSnapshot, ConsumerSnapshot, Owner, ProducerSnapshot, TimerKind};
-use engine::{Duration, Time};
 use messages::tr;
-use picture::{ItemId, Tone};
+use picture::{Action, Item, ItemId, Segment, Tone};
 use viewkit::logs::Topic;
-use viewkit::status::Status;
-use viewkit::{Input, Run, Wait};
+use viewkit::{Input, Press, Run, Wait};
 
 use super::model::Model;
-use super::producers;
+use super::producer_status;
 
 /// A poll timeout is near within this time.
 const NEAR: Duration = Duration::from_secs(60);
 
-/// The countdown in words, for a card without room for its ring.
-pub fn status(wait: &Wait, now: Time) -> Status {
-    let wordings = wait.with_countdown(|countdown| countdown.wordings(now));
-    Status { wordings, tone: Tone::Warn, icon: None }.or(tr!("Waits"))
+/// A timer as the countdown on its owner.
+pub fn countdown(input: &Input<'_>, wait: &Wait) -> world::Wait {
+    wait.with_countdown(|countdown| {
+        let wordings = countdown.wordings(input.now);
+        let item = Item::new(format!("countdown:{}", wait.id)).named("countdown", Tone::Warn).label(&wordings[0]);
+        world::Wait { item, left: countdown.share_left(input.now), wordings, skip: countdown.skip(input, tr!("Skip")) }
+    })
+}
+
+/// Gives a client its countdown. Its menu can skip ahead too, because the button may find no room.
+pub fn attach(input: &Input<'_>, wait: &Wait, client: &mut world::Client) {
+    client.wait = Some(countdown(input, wait));
+    if input.subject.may_adjust("commands") && input.now < wait.until {
+        let entry = Segment::new(tr!("Skip ahead"), Action::Skip(wait.until.0));
+        client.item.menu.push(entry.named(Press::SKIP.with(&wait.id)));
+    }
 }
 
 /// The refresh that will tell a producer about the new partitions of a topic.
 pub fn metadata_refresh(run: &Run<'_>, producer: &ProducerSnapshot, topic: &Topic<'_>) -> Option<Wait> {
     let is_stale = (1..topic.partition_count()).contains(&(*producer.metadata.get(topic.name)? as usize));
-    if !is_stale || !producers::is_running(producer) {
+    if !is_stale || !producer_status::is_running(producer) {
         return None;
     }
     let timer = run.snapshot.timer(TimerKind::Metadata, &Owner::Producer(producer.name.clone()))?;
@@ -39,7 +50,7 @@ pub fn of_producer(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Wai
 fn abandoned_transaction(run: &Run<'_>, producer: &ProducerSnapshot) -> Option<Wait> {
     let id = producer.transactional_id.as_ref()?;
     let mut owners = run.snapshot.producers.iter().filter(|other| other.transactional_id.as_ref() == Some(id));
-    if owners.any(producers::is_running) {
+    if owners.any(producer_status::is_running) {
         return None;
     }
     let timer = run.snapshot.timer(TimerKind::Transaction, &Owner::Transaction(id.clone()))?;

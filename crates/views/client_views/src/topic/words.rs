@@ -3,8 +3,6 @@
 use std::fmt::Display;
 
 use messages::{tr, trn};
-use picture::{Point, Text};
-use viewkit::Font;
 
 /// The value to pass to a message in place of a name that is drawn in its own style. See [`around_name`].
 pub const NAME: char = '\u{fffc}';
@@ -19,11 +17,6 @@ pub enum Noun {
 }
 
 impl Noun {
-    /// Returns the English word, for ids and item names.
-    pub fn id(self) -> &'static str {
-        ["producer", "topic", "consumer", "broker"][self as usize]
-    }
-
     /// Returns a label such as "2 topics".
     pub fn count(self, count: usize) -> String {
         match self {
@@ -63,13 +56,11 @@ pub fn around_name(message: &str) -> (&str, &str) {
     message.split_once(NAME).unwrap_or((message, ""))
 }
 
-/// Creates a heading such as "Topic orders" from a message that contains [`NAME`]. Only the name is bold.
-pub fn heading(at: Point, size: f32, message: &str, name: &str) -> Text {
-    let (before, after) = around_name(message);
-    let heading = Font::sans(size).text(at, before).dim().then(name).bold();
-    if after.is_empty() { heading } else { heading.then(after).dim() }
-}
-
 pub fn group(group: impl Display) -> String {
     tr!("Group {group}")
+}
+
+/// Whether a group has a name like `group-1`, which a figure generates if its author gives none.
+pub fn is_generated(group: &str) -> bool {
+    group.strip_prefix("group-").is_some_and(|number| number.parse::<u32>().is_ok())
 }

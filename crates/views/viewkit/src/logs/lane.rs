@@ -58,11 +58,6 @@ pub struct Cells {
     lead: f32,
     /// Room before the slots for the number of offsets that have scrolled out.
     fold: f32,
-    /// Room under the key, for lines that a view adds.
-    foot: f32,
-    is_uncolored: bool,
-    /// Whether a log that wraps ends with its last record, and not with the slot of the next one.
-    ends_with_record: bool,
 }
 
 /// A log and its place.
@@ -184,34 +179,6 @@ impl Cells {
         Cells { pitch, count: needed, columns: needed, font_size, lead: UNNUMBERED, ..Cells::default() }
     }
 
-    /// Slots at least `least` wide, for a row whose height follows from them. Their offsets stand in a ruler above
-    /// them.
-    pub fn fitted(row: Area, least: f32, needed: u64, has_ruler: bool, foot: f32) -> Cells {
-        let gap = 3.0;
-        let width = row.width + gap;
-        let tight = least.min(row.width) + gap;
-        // The slot of the next record may be narrower than the others.
-        let is_whole = tight * (needed - 1) as f32 + tight.min(if needed > 10 { 28.0 } else { 22.0 }) <= width;
-        let fold = if is_whole { 0.0 } else { Font::mono(font_size::SMALL).width(&format!("+{needed}")) + 6.0 };
-        let count = if is_whole { needed } else { (((width - fold) / tight) as u64).max(2) };
-        let pitch = ((width - fold) / count as f32).min(tight + 44.0).max(if is_whole { tight } else { 0.0 });
-        let font_size = if is_whole && pitch >= tight * 1.1 { font_size::BODY } else { font_size::SMALL };
-        let lead = if has_ruler { 0.0 } else { UNNUMBERED };
-        Cells { pitch, gap, tight, font_size, lead, fold, foot, ..Cells::to_scale(row, count) }
-    }
-
-    /// Like [`Cells::fitted`], but the slots keep their size however long the `lanes` logs become.
-    pub fn steady(row: Area, width: f32, needed: u64, lanes: usize, has_ruler: bool, foot: f32) -> Cells {
-        let gap = 6.0;
-        let fold = Font::mono(font_size::SMALL).width(&format!("+{}", needed.max(99))) + 6.0;
-        let room = row.width + gap - fold;
-        let most = SLOTS_MAX.min(2 * ALL_SLOTS_MAX / lanes.max(1));
-        let count = ((room / (width + gap)) as usize).min(most).max(2);
-        let pitch = (room / count as f32).min(2.0 * width);
-        let lead = if has_ruler { 0.0 } else { UNNUMBERED };
-        Cells { pitch, gap, tight: width + gap, lead, fold, foot, ..Cells::to_scale(row, count as u64) }
-    }
-
     /// Slots that continue on further lines; `None` if `needed` of them fit in one uncut, or are too many.
     pub fn wrapped(self, row: Area, needed: u64, line_pitch: f32) -> Option<Cells> {
         if (needed <= self.count && self.cut <= 0.0) || !(2..=WRAPPED_SLOTS_MAX).contains(&needed) {
@@ -224,25 +191,12 @@ impl Cells {
 
     /// The lines that a log takes by the end of the look-ahead.
     pub fn lines(&self, log: &Log<'_>) -> usize {
-        (log.final_end.max(log.end) + u64::from(!self.ends_with_record)).clamp(1, self.count).div_ceil(self.columns)
-            as usize
+        (log.final_end.max(log.end) + 1).clamp(1, self.count).div_ceil(self.columns) as usize
     }
 
     /// The lines that these logs take beyond one each.
     pub fn extra_lines(&self, logs: &[Log<'_>]) -> usize {
         logs.iter().map(|log| self.lines(log) - 1).sum()
-    }
-
-    /// For lanes that do not draw the slot of the next record, which then needs no line of its own.
-    #[must_use]
-    pub fn without_next(self) -> Cells {
-        Cells { ends_with_record: true, ..self }
-    }
-
-    /// For a picture that colors something else. Keys still have their signs.
-    #[must_use]
-    pub fn uncolored(self) -> Cells {
-        Cells { is_uncolored: true, ..self }
     }
 }
 
@@ -267,8 +221,7 @@ impl Lane<'_> {
     }
 
     fn index(&self, offset: u64) -> u64 {
-        let has_no_next = self.cells.ends_with_record && !self.has_next;
-        let last = self.log.end.saturating_sub(u64::from(has_no_next)).max(self.first());
+        let last = self.log.end.max(self.first());
         (offset.clamp(self.first(), last) - self.first()).min(self.cells.count - 1)
     }
 
@@ -293,8 +246,7 @@ impl Lane<'_> {
     pub fn slot(&self, offset: u64) -> Area {
         let index = self.index(offset) % self.cells.columns;
         let top = self.line(self.line_of(offset)).y;
-        let ruler =
-            if self.cells.lead > 0.0 { 0.0 } else { ((self.row.height - self.cells.foot) * 0.28).clamp(17.0, 24.0) };
+        let ruler = if self.cells.lead > 0.0 { 0.0 } else { (self.row.height * 0.28).clamp(17.0, 24.0) };
         let fold = if self.first() > 0 { self.cells.fold } else { 0.0 };
         let x = self.row.x + fold + self.cells.pitch * index as f32;
         let width = (self.cells.pitch - self.cells.gap).min(self.row.right() + 0.5 - x);
@@ -371,7 +323,7 @@ impl Lane<'_> {
         let mut item =
             Item::new(format!("earlier:{}", log.name)).omitting(count, "offset").with(number).inside(log.id());
         if let Some(key) = log.records.iter().rfind(|entry| entry.offset < first).and_then(|it| key_of(&it.record)) {
-            item = item.named(ItemId::key(key), self.key_style(run, Some(key)).tone);
+            item = item.named(ItemId::key(key), run.keys.of(Some(key)).tone);
         }
         Some(item.label(trn!(count, "{count} earlier offset", "{count} earlier offsets")))
     }
@@ -469,7 +421,7 @@ impl Lane<'_> {
     /// The part of a slot that is for its key.
     pub fn content(&self, offset: u64) -> Area {
         let slot = self.slot(offset);
-        Area { height: slot.height - self.cells.foot, ..slot.split_left(self.cells.lead.min(slot.width), 0.0).1 }
+        slot.split_left(self.cells.lead.min(slot.width), 0.0).1
     }
 
     /// The chip of a record with its offset.
@@ -482,16 +434,10 @@ impl Lane<'_> {
         body.chain(words).chain([number.into()]).collect()
     }
 
-    /// The color and sign of a key in this lane.
-    pub fn key_style(&self, run: &Run<'_>, key: Option<&str>) -> KeyStyle {
-        let style = run.keys.of(key);
-        if self.cells.is_uncolored { KeyStyle { tone: Tone::Dim, ..style } } else { style }
-    }
-
     fn record(&self, id: String, entry: &LogRecord, run: &Run<'_>, emphasis: Emphasis) -> Item {
         let key = key_of(&entry.record);
         let content = self.content(entry.offset);
-        let style = self.key_style(run, key);
+        let style = run.keys.of(key);
         let mut item = Item::new(id).with_all(self.chip(entry.offset, key_label(key), style, emphasis));
         let mut label = tr!("Offset {offset}: {content}", offset = entry.offset, content = key_label(key));
         if let Some(value) = described_value(&entry.record).filter(|value| !value.is_empty()) {
@@ -510,8 +456,7 @@ impl Lane<'_> {
     }
 
     fn marker(&self, offset: u64, kind: MarkerKind) -> Item {
-        // A marker has no value, so it also takes the lines under the key.
-        let content = Area { height: self.slot(offset).height, ..self.content(offset) };
+        let content = self.content(offset);
         let is_commit = kind == MarkerKind::Commit;
         let radius = (content.height.min(content.width) / 2.0).min(20.0);
         let words = [tr!("commit" as "marker"), tr!("abort" as "marker")];
@@ -536,9 +481,8 @@ impl Lane<'_> {
         // diamond is centered and has no caption.
         let fits =
             |(_, radius, caption): &(_, f32, Text)| *radius >= 5.0 && content.inset(-1.0, 0.0).holds(caption.bounds());
-        let is_tall = content.height >= 32.0 && self.cells.foot > 0.0;
         let both = words.map(layouts);
-        let mut candidates = layouts(word).into_iter().enumerate().skip(usize::from(is_tall));
+        let mut candidates = layouts(word).into_iter().enumerate();
         let (center, radius, caption) = match candidates.find(|(index, _)| both.iter().all(|all| fits(&all[*index]))) {
             Some((_, (center, radius, caption))) => (center, radius, Some(caption)),
             None => (content.center(), radius, None),

@@ -11,7 +11,7 @@ use crate::logs::Lane;
 use crate::{Find, Font, Input, font_size, logs};
 
 /// The name by which lessons refer to all outlines.
-pub(super) const NAME: &str = "before";
+pub const NAME: &str = "before";
 /// A narrower lane needs all of its width for its records.
 const LANE_WIDTH_MIN: f32 = 220.0;
 /// The room between the records and the outlines, in which the arrow runs.
@@ -161,7 +161,8 @@ pub fn former_note(input: &Input<'_>, moved: &MovedKeys, topic: &str, number: u3
     let partition = input.run().partition_name(topic, number);
     let named = input.compared_titles().map(|[setting, _]| tr!("{partition} exists only with {setting}"));
     let wordings = named.into_iter().chain([tr!("{partition} does not exist"), partition.clone()]);
-    let words = Font::SMALL.left(area.inset(10.0, 0.0), &Vec::from_iter(wordings)).dim();
+    let line = area.inset(10.0, 0.0);
+    let words = Font::SMALL.whole(line.at(0.0, 0.5), &Vec::from_iter(wordings), line.width)?.dim();
     let label = words.content();
     Some(Item::new(format!("former:{topic}-{number}")).with(words).label(label).cause())
 }

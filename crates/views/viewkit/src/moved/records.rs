@@ -107,7 +107,7 @@ impl MovedKeys {
             Some(entry) if self.is_selected(entry) && fate != Some(Fate::Open) => Emphasis::Solid,
             Some(_) => Emphasis::Edged,
         };
-        let style = lane.key_style(input.run(), Some(key));
+        let style = input.run().keys.of(Some(key));
         let label = logs::key_label(Some(key));
         let chip = lane.chip(stored.offset, label, style, emphasis);
         item.parts.splice(..chip.len(), chip);
@@ -142,6 +142,11 @@ impl MovedKeys {
     }
 }
 
+/// The wordings of the line that says where the other run has a key, the longest first.
+pub fn tags(entry: &MovedKey) -> [String; 2] {
+    [crate::names::short_partition(entry.before), entry.before.to_string()].map(|name| tag_for(&name))
+}
+
 fn tag_for(partition: &str) -> String {
     // Translators: Stands under a record's key, in about 9 characters. The partition is a text such as "P2".
     tr!("from {partition}" as "another run")
@@ -152,6 +157,7 @@ pub(super) fn place_name(entry: &MovedKey) -> String {
     format!("{}:{}", ItemId::partition_of(&entry.topic, entry.before), entry.key)
 }
 
-pub(super) fn select(entry: &MovedKey) -> Action {
+/// The click that selects a moved key.
+pub fn select(entry: &MovedKey) -> Action {
     Action::View(ViewChange::Select(format!("{SELECTION}{}", place_name(entry))))
 }

@@ -3,14 +3,13 @@
 use keymap::descriptions::hash_function;
 use messages::tr;
 use partitioner::Decision;
-use picture::marks::{self, Emphasis};
+use parts::record::Record;
 use picture::{Area, Dash, Icon, Item, Part, Picture, Shade, Size, Tone};
 use run_stats::Route;
 
 use super::{MovedKey, MovedKeys};
 use crate::layout::UNLIMITED;
-use crate::side_by_side::Measure;
-use crate::{Font, Input, font_size, gap, logs};
+use crate::{Font, Input, gap, logs};
 
 pub const STRIP_HEIGHT: f32 = 52.0;
 /// A narrower strip has no room for its chip.
@@ -66,7 +65,7 @@ pub fn measure_strip(input: &Input<'_>, height: f32) -> f32 {
 pub fn above_strip(
     input: &Input<'_>,
     is_drawn: &dyn Fn(&str) -> bool,
-    measure: Measure,
+    measure: &dyn Fn(&Input<'_>) -> f32,
     body: &dyn Fn(&Input<'_>) -> Picture,
 ) -> Picture {
     let moved = MovedKeys::new(input, is_drawn);
@@ -92,7 +91,7 @@ fn key_strip(input: &Input<'_>, entry: &MovedKey, area: Area) -> Option<Item> {
         Some(Side { title, reason: arithmetic(&entry.bytes, entry.routes[index], partition)? })
     };
     let style = input.run().keys.of(Some(&entry.key));
-    let chip = |area: Area| marks::key_chip(area, key, style, font_size::BODY, Emphasis::Solid);
+    let chip = |area: Area| Record::new(key, style).parts(area);
     Some(strip(area, &chip, style.tone, &[side(0, entry.before)?, side(1, entry.now)?]))
 }
 

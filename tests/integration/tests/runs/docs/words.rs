@@ -87,6 +87,7 @@ fn option_row((words, kind): &(&str, Kind)) -> [String; 3] {
         Kind::Flag => code(["on", "off"]),
         Kind::Numbers(..) => "One or more numbers".into(),
         Kind::Text => "Text".into(),
+        Kind::Icon => "An [icon](views.md#parts)".into(),
         Kind::Time => "A time".into(),
         Kind::Size => "A size".into(),
         Kind::Rate => "A rate".into(),

@@ -1,13 +1,13 @@
 //! What the overview's three animations must show, on a laptop and on a phone.
 
 use analysis::Find;
-use picture::{Area, Item, Picture, Shape};
+use picture::{Item, Picture, Shape};
 
 use super::film::Film;
 use super::trips::{self, Trip};
 use crate::presses::case::Case;
 
-const STAGES: [&str; 2] = ["1340x516", "359x480"];
+const STAGES: [&str; 2] = ["1340x516", "359x620"];
 
 fn film(stage: &str, presses: &str) -> Film {
     Film::of(&Case::parse(&format!("overview try-overview {stage} bare\n{presses}"))).expect("the presses are offered")
@@ -65,7 +65,8 @@ fn a_commit_goes_to_the_labelled_coordinator_then_to_the_logs_and_then_to_the_co
         let card = |id: &str| frame.item(id).and_then(Item::body).expect("it has a card").inset(-8.0, -8.0);
         assert!(card("producer:checkout").contains(request.steps[0].position()), "{stage}");
         assert!(card("broker:2").contains(request.destination()), "{stage}");
-        assert!(frame.item("broker:2").is_some_and(|broker| says(broker, "oordinator")), "{stage}");
+        let landing = &film.frames[request.frames().end - 1];
+        assert!(landing.item("broker:2").is_some_and(|broker| says(broker, "oordinator")), "{stage}");
 
         let markers = Vec::from_iter(deliveries(&trips, "marker:"));
         assert_eq!(markers.len(), 2, "{stage}");
@@ -78,27 +79,15 @@ fn a_commit_goes_to_the_labelled_coordinator_then_to_the_logs_and_then_to_the_co
 }
 
 #[test]
-fn a_partition_follows_an_arrow_to_a_slot_that_waits_for_it() {
+fn a_partition_stays_with_its_old_owner_until_it_travels_whole_to_the_new_one() {
     for stage in STAGES {
         let film = film(stage, "seek +14450ms\nplay +5000ms");
         let trips = trips::find(&film.frames);
         let arrivals = trips.iter().filter(|trip| trip.id() == "tile:shipping:orders-2");
         let arrival = arrivals.max_by_key(|trip| trip.start).expect("the partition moves");
-        assert_eq!(arrival.last().parent.as_deref(), Some("consumer:B"), "{stage}");
-        for index in arrival.frames().filter(|frame| arrival.distance_left(*frame) > 60.0) {
-            let frame = &film.frames[index];
-            let slot = frame.item("awaited:B:orders-2").expect("the slot is drawn");
-            assert!(slot.position().distance(arrival.destination()) < 0.5, "{stage}");
-
-            let arrow = frame.item("arrow:tile:shipping:orders-2").expect("the arrow is drawn");
-            let Shape::Line(corners, true) = &arrow.parts[0].shape else { panic!("it is no arrow") };
-            // The tile waits with its right end on the arrow, and shrinks toward its middle as it sets out.
-            let tile = frame.item(arrival.id()).and_then(Item::body).expect("the tile is drawn");
-            let piece = |ends: &[_]| Area::around(ends[0], 2.0, 2.0).union(Area::around(ends[1], 2.0, 2.0));
-            let has_set_out = tile.center().distance(arrival.steps[0].position()) > 30.0;
-            let is_on_arrow = corners.windows(2).any(|ends| piece(ends).overlaps(tile));
-            assert!(is_on_arrow || !has_set_out, "{stage}: frame {index}");
-        }
+        let owners = [arrival.steps[0], arrival.last()].map(|tag| tag.parent.as_deref());
+        assert_eq!(owners, [Some("consumer:A"), Some("consumer:B")], "{stage}");
+        assert!(arrival.steps.iter().all(|tag| says(tag, "P2") && tag.opacity == 1.0), "{stage}");
     }
 }
 

@@ -43,7 +43,10 @@ pub fn check(film: &Film) -> Vec<Breach> {
         ("A thing moves away from its destination", trips.iter().find_map(|trip| retreat(trip, film))),
         ("A partition rests off its way", detour(&trips).filter(|_| has_free_paths)),
         ("A thing rests on text", text_on_text(frames)),
-        ("A thing travels over text", trips.iter().filter(|_| has_free_paths).find_map(|it| crossing(it, frames))),
+        (
+            "Text shows through a traveling thing",
+            trips.iter().filter(|_| has_free_paths).find_map(|it| crossing(it, frames)),
+        ),
         ("A card resizes abruptly", abrupt_resize(frames)),
     ];
     let breach = |(rule, finding): (_, Finding)| finding.map(|(frame, detail)| Breach { rule, frame, detail });
@@ -191,7 +194,7 @@ fn text_on_text(frames: &[Rc<Picture>]) -> Finding {
     })
 }
 
-/// Records, markers and partitions travel on free paths. They may pass over text only as they set out and land.
+/// Two texts never share a place, so a record, a marker or a partition hides the text that it passes over.
 fn crossing(trip: &Trip<'_>, frames: &[Rc<Picture>]) -> Finding {
     let is_handover = trip.id().starts_with("tile:") && trip.steps[0].parts[0].fill != trip.last().parts[0].fill;
     if !trip.is_delivery() && !is_handover {
@@ -200,7 +203,8 @@ fn crossing(trip: &Trip<'_>, frames: &[Rc<Picture>]) -> Finding {
     let ends = [trip.last().motion.from.unwrap_or_default(), trip.steps[0].position(), trip.destination()];
     trip.frames().zip(&trip.steps).find_map(|(index, item)| {
         let area = item.body().unwrap_or(Area::around(item.position(), 9.0, 9.0));
-        if item.opacity < 0.5 || ends.iter().any(|end| end.distance(item.position()) < 40.0) {
+        let is_opaque = item.floats && item.opacity > 0.99 && item.parts[0].fill.is_some();
+        if is_opaque || item.opacity < 0.5 || ends.iter().any(|end| end.distance(item.position()) < 40.0) {
             return None;
         }
         let mut resting = frames[index].items.iter().filter(|other| !other.is_moving);

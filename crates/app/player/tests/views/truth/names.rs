@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use picture::Item;
+
 use super::play::Stop;
 use super::screen::{Breach, Screen, own_id, texts, words};
 
@@ -64,7 +66,8 @@ impl Names {
         breaches
     }
 
-    /// Finds a picture that calls partitions both `P0` and `orders-0`. The name of a directory does not count.
+    /// Finds a picture that calls partitions both `P0` and `orders-0`. The name of a directory does not count. Nor
+    /// does a tag that stands in its topic's frame, or in a group that reads one topic.
     fn second_name(&self, screen: &Screen<'_>) -> Option<Breach> {
         let is_number = |text: &str| text.parse::<u32>().is_ok();
         let is_short = |word: &str| word.strip_prefix('P').is_some_and(is_number);
@@ -73,7 +76,11 @@ impl Names {
             is_number(number) && self.topics.contains(topic) && !topic.starts_with("__")
         };
         let find = |is_wanted: &dyn Fn(&str) -> bool| {
-            let mut lines = screen.items.iter().flat_map(|item| texts(item).map(move |text| (item, text.content())));
+            let has_frame =
+                |id: &str| id.starts_with("partition:") || id.starts_with("tile:") || id.starts_with("awaited:");
+            let is_tag = |item: &Item| matches!(screen.view, "topic" | "overview") && has_frame(own_id(item));
+            let items = screen.items.iter().filter(|item| !is_tag(item));
+            let mut lines = items.flat_map(|item| texts(item).map(move |text| (item, text.content())));
             let (item, line) = lines.find(|(_, line)| !line.ends_with('/') && words(line).any(is_wanted))?;
             Some(format!("\"{line}\" in {}", item.id))
         };

@@ -111,8 +111,17 @@ pub fn numbers(item: &Item) -> Vec<u64> {
 /// a form such as "5 of 12", or a total that includes the omitted items.
 pub fn shows_count(item: &Item, count: u64) -> bool {
     let (shown, total) = (numbers(item), item.omissions.iter().map(|it| it.count).sum());
+
+    // A fold names or counts its offsets, and those may include deleted ones.
+    let is_fold = item.omissions.iter().any(|it| it.noun == "offset")
+        && match shown[..] {
+            [first, last] => last + 1 >= first + count,
+            [only] => count == 1 || only >= count,
+            _ => false,
+        };
     shown.contains(&count)
         || shown.contains(&total)
+        || is_fold
         || shown.windows(2).any(|pair| pair[0] + pair[1] == count || pair[0] + count == pair[1])
 }
 

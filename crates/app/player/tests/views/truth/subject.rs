@@ -154,7 +154,7 @@ impl Note {
         let mut notes = Vec::new();
         for item in &screen.items {
             let (kind, place) = own_id(item).split_once(':').unwrap_or((own_id(item), ""));
-            let note = |count, noun| Note { count, noun, place: place.to_owned() };
+            let note = |count, noun| Note { count, noun, place: place.split('@').next().unwrap_or(place).to_owned() };
             let shown = item.omissions.iter().filter(|it| shows_count(item, it.count));
             notes.extend(shown.map(|it| note(it.count, it.noun)));
             // Remote records are shown as a count even when there is space, so `omissions` does not list them.

@@ -1,0 +1,227 @@
+//! The places of a log's offsets in its lane. A log that is too long keeps its newest records and the record after each
+//! bookmark, and each run between them becomes a fold.
+
+use std::ops::Range;
+
+use picture::{Area, Font};
+
+use crate::record::{BAR_BELOW, MARKER_WIDTH};
+
+/// The newest records that stay, however many bookmarks lie before them.
+const NEWEST_MIN: u64 = 2;
+/// The most slots in one lane.
+pub const SLOTS_MAX: u64 = 32;
+/// A narrower lane has no room to name the offsets of a fold, so it counts them.
+const NAMES_FOLDS_FROM: f32 = 460.0;
+
+/// What a row has to hold.
+#[derive(Clone, Debug, Default)]
+pub struct Content {
+    pub end: u64,
+    /// The end that the log will reach, which decides the width of a fold.
+    pub final_end: u64,
+    /// Whether a record is on its way, and needs a place of its own.
+    pub is_awaiting: bool,
+    /// Offsets that stay in sight if they can, the most important first.
+    pub anchors: Vec<u64>,
+    /// The offsets of transaction markers, which are narrower than records.
+    pub markers: Vec<u64>,
+    /// The column of each offset, if some columns stay empty. It is ignored unless all columns fit.
+    pub columns: Vec<u64>,
+    /// The number of columns that this row shares with its neighbors.
+    pub column_count: u64,
+}
+
+impl Content {
+    /// The slots that the whole log will take.
+    pub fn slots(&self) -> u64 {
+        self.column_count.max(self.final_end)
+    }
+
+    /// Whether the whole log will fit in `room` with tiles of a width, and leave so many free places.
+    pub fn fits(&self, room: f32, width: f32, free: u64) -> bool {
+        let slots = self.slots() + free;
+        let markers = if self.columns.is_empty() { self.markers.len() } else { 0 };
+        let saved = (width - MARKER_WIDTH).max(0.0) * markers as f32;
+        slots <= SLOTS_MAX && (width + gap(width)) * slots as f32 - gap(width) - saved <= room + 0.01
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Cell {
+    Offset(u64),
+    Fold(Range<u64>),
+    /// Room to grow.
+    Free,
+}
+
+/// The cells of one lane, from left to right.
+#[derive(Clone, Debug, Default)]
+pub struct Row {
+    /// The band that the cells stand in.
+    pub area: Area,
+    pub cells: Vec<(Cell, Area)>,
+    pub end: u64,
+    /// Whether it follows [`Content::columns`].
+    pub has_columns: bool,
+    width: f32,
+    /// The pixels for each offset, if the log is drawn to scale and has no cells.
+    scale: Option<f32>,
+}
+
+/// The gap between tiles of this width.
+pub fn gap(width: f32) -> f32 {
+    match width {
+        56.0.. => 8.0,
+        BAR_BELOW.. => 5.0,
+        _ => 4.0,
+    }
+}
+
+/// How many tiles of a width fit in `room`.
+pub fn capacity(room: f32, width: f32) -> u64 {
+    (((room + gap(width)) / (width + gap(width)) + 0.001) as u64).min(SLOTS_MAX)
+}
+
+/// The wordings for a fold, the longest first.
+pub fn fold_wordings(offsets: &Range<u64>) -> [String; 2] {
+    let last = offsets.end - 1;
+    let named = if offsets.start == last { last.to_string() } else { format!("{}–{last}", offsets.start) };
+    [named, format!("+{}", offsets.end - offsets.start)]
+}
+
+fn fold_width(room: f32, offsets: &Range<u64>, final_end: u64) -> f32 {
+    let digits = |number: u64| "0".repeat(number.to_string().len());
+    let last = digits(final_end.max(99));
+    if room < NAMES_FOLDS_FROM {
+        return Font::SMALL.width(&format!("+{last}")) + 4.0;
+    }
+    Font::SMALL.width(&format!("{}–{last}", digits(offsets.start))) + 12.0
+}
+
+impl Row {
+    /// A row of tiles of this width.
+    pub fn new(area: Area, width: f32, content: &Content) -> Row {
+        let mut row = Row { area, end: content.end, width, ..Row::default() };
+        let slots = capacity(area.width, width);
+        row.has_columns = !content.columns.is_empty() && content.column_count <= slots;
+        if row.has_columns {
+            row.cells =
+                (0..).zip(&content.columns).map(|(offset, at)| (Cell::Offset(offset), row.column(*at))).collect();
+            return row;
+        }
+
+        // Try the whole log first, and then ever fewer of its newest records. A log that will fit needs no free place.
+        let spare = u64::from(content.is_awaiting);
+        let free = if content.fits(area.width, width, 0) { 0 } else { spare };
+        if content.end <= SLOTS_MAX && row.fill(content, 0, &[], free) {
+            return row;
+        }
+        for islands in (0..=content.anchors.len().min(3)).rev() {
+            let least = if islands == 0 { 0 } else { NEWEST_MIN };
+            for newest in (least..=(slots + 2).min(content.end.saturating_sub(1))).rev() {
+                if row.fill(content, content.end - newest, &content.anchors[..islands], spare + u64::from(slots > 3)) {
+                    return row;
+                }
+            }
+        }
+        row
+    }
+
+    /// A row on which `range` offsets fill the area.
+    pub fn to_scale(area: Area, range: u64, end: u64) -> Row {
+        Row { area, end, scale: Some(area.width / range.max(1) as f32), ..Row::default() }
+    }
+
+    /// Lays out the offsets from `first` on, and those of `anchors` before them. Returns whether that leaves `free`
+    /// places.
+    fn fill(&mut self, content: &Content, first: u64, anchors: &[u64], free: u64) -> bool {
+        let mut islands = Vec::from_iter(anchors.iter().copied().filter(|offset| *offset < first));
+        islands.sort_unstable();
+        islands.dedup();
+
+        self.cells.clear();
+        let mut next = 0;
+        for offset in islands.into_iter().chain(first..=content.end) {
+            if next < offset {
+                self.push(Cell::Fold(next..offset), fold_width(self.area.width, &(next..offset), content.final_end));
+            }
+            if offset < content.end {
+                let is_marker = content.markers.contains(&offset);
+                self.push(Cell::Offset(offset), if is_marker { self.width.min(MARKER_WIDTH) } else { self.width });
+            }
+            next = offset + 1;
+        }
+
+        let limit = self.area.right() + 0.5;
+        let fits = self.next_x() - gap(self.width) <= limit;
+        let taken = self.cells.len();
+        while self.next_x() + self.width <= limit && (self.cells.len() as u64) < SLOTS_MAX + 2 {
+            self.push(Cell::Free, self.width);
+        }
+        fits && (self.cells.len() - taken) as u64 >= free
+    }
+
+    fn next_x(&self) -> f32 {
+        self.cells.last().map_or(self.area.x, |(_, last)| last.right() + gap(self.width))
+    }
+
+    fn push(&mut self, cell: Cell, width: f32) {
+        self.cells.push((cell, Area { x: self.next_x(), width, ..self.area }));
+    }
+
+    /// The place of a column, whatever stands in it.
+    pub fn column(&self, index: u64) -> Area {
+        Area { x: self.area.x + (self.width + gap(self.width)) * index as f32, width: self.width, ..self.area }
+    }
+
+    /// The offsets that have a slot of their own.
+    pub fn slots(&self) -> impl Iterator<Item = (u64, Area)> {
+        self.cells
+            .iter()
+            .filter_map(|(cell, area)| if let Cell::Offset(offset) = cell { Some((*offset, *area)) } else { None })
+    }
+
+    /// The slot of an offset, or its fold. For the end of the log, that is where the next record will land.
+    pub fn place(&self, offset: u64) -> Area {
+        if self.scale.is_some() {
+            return self.span(offset..offset + 1);
+        }
+        let holds = |cell: &Cell| match cell {
+            Cell::Offset(own) => *own == offset,
+            Cell::Fold(offsets) => offsets.contains(&offset),
+            Cell::Free => true,
+        };
+        let beyond = || Area::new(self.next_x().min(self.area.right()), self.area.y, 0.0, self.area.height);
+        self.cells.iter().find(|(cell, _)| holds(cell)).map_or_else(beyond, |(_, area)| *area)
+    }
+
+    /// The x just before an offset, where a bookmark stands. Inside a fold, that is the fold's middle.
+    pub fn before(&self, offset: u64) -> f32 {
+        if let Some(scale) = self.scale {
+            return (self.area.x + scale * offset.min(self.end) as f32).min(self.area.right());
+        }
+        if offset >= self.end {
+            let last = self.cells.iter().rfind(|(cell, _)| *cell != Cell::Free);
+            return last.map_or(self.area.x - gap(self.width) / 2.0, |(_, last)| last.right() + gap(self.width) / 2.0);
+        }
+        let place = self.place(offset);
+        if self.is_in_fold(offset) { place.center().x } else { place.x - gap(self.width) / 2.0 }
+    }
+
+    /// Whether an offset and the one before it are in the same fold.
+    pub fn is_in_fold(&self, offset: u64) -> bool {
+        let holds = |cell: &Cell| matches!(cell, Cell::Fold(offsets) if offsets.start < offset && offset < offsets.end);
+        self.cells.iter().any(|(cell, _)| holds(cell))
+    }
+
+    /// The band from one offset to another.
+    pub fn span(&self, offsets: Range<u64>) -> Area {
+        let left = self.before(offsets.start);
+        let right = match self.scale {
+            None if (1..self.end).contains(&offsets.end) => self.place(offsets.end - 1).right() + gap(self.width) / 2.0,
+            _ => self.before(offsets.end),
+        };
+        Area::new(left, self.area.y, right - left, self.area.height)
+    }
+}

@@ -1,0 +1,58 @@
+//! A partition's name on a signpost: on its lane, beside its consumer, and in a broker.
+
+use picture::{Area, Color, Dash, Font, Icon, Outline, Part, Tone};
+
+pub const HEIGHT: f32 = 26.0;
+/// The height of a tag in a low row.
+pub const LOW: f32 = 18.0;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum State {
+    #[default]
+    Plain,
+    Leader,
+    Follower,
+    /// It has no owner, or no leader.
+    Unowned,
+    /// A replica that is not in sync, or a partition that its consumer has lost.
+    Harmed,
+    /// It has just moved, or is selected.
+    Moved,
+}
+
+impl State {
+    /// Whether something has just happened to the partition.
+    pub fn is_changing(self) -> bool {
+        matches!(self, State::Unowned | State::Harmed | State::Moved)
+    }
+}
+
+fn font(height: f32) -> Font {
+    if height < HEIGHT { Font::SMALL_BOLD } else { Font::BODY_BOLD }
+}
+
+/// The width of a tag of this height. It is the same for all numbers with as many digits.
+pub fn width(name: &str, height: f32) -> f32 {
+    let evened: String = name.chars().map(|sign| if sign.is_ascii_digit() { '0' } else { sign }).collect();
+    (font(height).width(&evened) + height * 0.66).ceil()
+}
+
+/// Draws a tag. A leader's crown stands above it, unless it is low.
+pub fn parts(area: Area, name: &str, state: State) -> Vec<Part> {
+    let post = Part::outline(area, Outline::Signpost);
+    let (post, ink) = match state {
+        State::Plain => (post.fill(Tone::Panel).stroke(Tone::Ink, 1.5), Tone::Ink),
+        State::Leader => (post.fill(Tone::Ink), Tone::Panel),
+        State::Follower => (post.stroke(Color::from(Tone::Wire), 1.5), Tone::Dim),
+        State::Unowned => (post.fill(Tone::Panel).stroke(Tone::Faint, 1.5).dash(Dash::Dashed), Tone::Dim),
+        State::Harmed => (post.stroke(Tone::Bad, 1.5).dash(Dash::Dashed), Tone::Bad),
+        State::Moved => (post.fill(Tone::Accent), Tone::Panel),
+    };
+    let middle = area.center().offset(-area.height * 0.1, 0.0);
+    let name = font(area.height).fit(middle, &[name], area.width - area.height * 0.4);
+    let mut parts = vec![post, name.middle().tone(ink).into()];
+    if state == State::Leader && area.height >= HEIGHT {
+        parts.push(Part::icon(Icon::Leader, middle.offset(0.0, -area.height / 2.0 - 7.0), 13.0, Tone::Ink));
+    }
+    parts
+}

@@ -1,0 +1,12 @@
+//! The arrangement that places the [`parts`]: producers, then topics, then consumers.
+//!
+//! A view describes a moment as a [`World`], which is plain data and knows nothing about size. A [`Plan`] places that
+//! in the room that there is, folds what does not fit, and draws it. The view can then add marks of its own.
+
+mod draw;
+mod plan;
+mod things;
+
+pub use draw::{Content, Entry, Origin};
+pub use plan::{PlacedLane, Plan};
+pub use things::*;

@@ -1,0 +1,262 @@
+//! Places groups of clients in a column or in a strip, and folds those that do not fit into a note.
+
+use parts::frame::HEADER;
+use picture::Area;
+
+use super::block::{self, Block, Density, Form, Side};
+use crate::{Client, Group, World};
+
+const GAP: f32 = 10.0;
+const PADDING: f32 = 10.0;
+const NOTE: f32 = 24.0;
+/// The height of the button at the foot of a roomy frame.
+const ADDITION: f32 = 28.0;
+/// The narrowest place for a client in a strip, the same for one with buttons or a long name, and the widest.
+const CELL_MIN: f32 = 98.0;
+const CELL_WIDE: f32 = 136.0;
+const CELL_MAX: f32 = 250.0;
+
+/// A client, by the place of its group in [`World::groups`] and its own place in that group.
+pub type ClientKey = (usize, usize);
+
+#[derive(Clone, Debug)]
+pub struct PlacedClient<'a> {
+    pub group: usize,
+    pub client: &'a Client,
+    pub block: Block,
+    /// Its group's frame, if that is drawn.
+    pub frame: Option<Area>,
+}
+
+#[derive(Clone, Debug)]
+pub struct PlacedGroup {
+    pub group: usize,
+    pub area: Area,
+    pub header: Area,
+    /// The place of the button that adds a member, unless that has to share the header.
+    pub addition: Option<Area>,
+}
+
+/// Clients that are placed together.
+#[derive(Clone, Debug, Default)]
+pub struct Crowd<'a> {
+    pub area: Area,
+    pub is_strip: bool,
+    pub clients: Vec<PlacedClient<'a>>,
+    pub frames: Vec<PlacedGroup>,
+    pub hidden: Vec<ClientKey>,
+    /// The place of the note that counts those.
+    pub note: Option<Area>,
+}
+
+/// Where a crowd stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stand {
+    /// In a column before the first topics.
+    First,
+    /// In a column between two columns of topics.
+    Between,
+    Last,
+    Strip,
+}
+
+/// What is to be placed, and how.
+#[derive(Clone, Copy)]
+pub struct Request<'a, 'b> {
+    pub world: &'a World,
+    pub groups: &'b [usize],
+    pub stand: Stand,
+    pub density: Density,
+    /// The greatest width.
+    pub width: f32,
+}
+
+impl<'a> Request<'a, '_> {
+    /// The clients that may be drawn, the most important first.
+    pub fn ranked(&self) -> Vec<ClientKey> {
+        let members = |group: &usize| {
+            (0..self.world.groups[*group].members.len()).map(|member| (*group, member)).collect::<Vec<_>>()
+        };
+        let rank = |(group, member): &ClientKey| self.world.groups[*group].members[*member].rank;
+        let mut keys = Vec::from_iter(self.groups.iter().flat_map(members).filter(|key| rank(key).is_some()));
+        keys.sort_by_cached_key(rank);
+        keys
+    }
+
+    fn is_framed(&self, group: &Group) -> bool {
+        group.frame.is_some() && self.density < Density::Bare
+    }
+
+    fn form(&self, group: &'a Group, width: f32) -> Form<'a> {
+        let is_alone = !self.is_framed(group);
+        let side = match self.stand {
+            // Records wait on a wire only if it leads to the right.
+            Stand::Last if !group.writes.is_empty() => Side::Right,
+            Stand::First | Stand::Between | Stand::Last if is_alone && self.density == Density::Roomy => Side::Below,
+            Stand::First if is_alone => Side::Left,
+            _ => Side::Right,
+        };
+        let is_card = is_alone && self.stand == Stand::Strip && self.density == Density::Roomy && group.holds_records;
+        Form { world: self.world, group, density: self.density, side, is_card, width }
+    }
+
+    /// The width that the widest group would like for each member.
+    fn natural_width(&self) -> f32 {
+        let width = |place: &usize| {
+            let group = &self.world.groups[*place];
+            let form = self.form(group, 0.0);
+            let own = block::natural_width(group, self.density, form.side);
+            match group.frame.as_ref().filter(|_| self.is_framed(group)) {
+                Some((_, frame)) => own.max(frame.title_width() + 48.0) + 2.0 * PADDING,
+                None => own + if form.is_card { 24.0 } else { 0.0 },
+            }
+        };
+        self.groups.iter().map(width).fold(0.0, f32::max)
+    }
+
+    /// Places the clients that are `shown`, with the top left corner at the origin.
+    pub fn place(&self, shown: &[ClientKey]) -> Crowd<'a> {
+        let mut crowd = Crowd { is_strip: self.stand == Stand::Strip, ..Crowd::default() };
+        let mut rosters: Vec<(usize, Vec<usize>)> = Vec::new();
+        for &group in self.groups {
+            let (own, hidden): (Vec<_>, Vec<_>) =
+                (0..self.world.groups[group].members.len()).partition(|member| shown.contains(&(group, *member)));
+            crowd.hidden.extend(hidden.into_iter().map(|member| (group, member)));
+            rosters.extend((!own.is_empty()).then_some((group, own)));
+        }
+
+        // A strip has as few lines as it can, with about as many cells in each.
+        let cells = shown.len() + usize::from(!crowd.hidden.is_empty());
+        let has_buttons =
+            shown.iter().any(|(group, member)| self.world.groups[*group].members[*member].buttons.len() > 1);
+        let least = rosters.iter().map(|(group, _)| block::least_width(&self.world.groups[*group], self.density));
+        let is_wide = self.density == Density::Roomy || (has_buttons && self.density < Density::Least);
+        let narrowest = if is_wide { CELL_WIDE } else { least.fold(CELL_MIN, f32::max).min(CELL_WIDE) };
+        let most = if self.stand == Stand::Strip { ((self.width + GAP) / (narrowest + GAP)) as usize } else { 1 };
+        let columns = most.min(cells).max(1);
+        let cell = ((self.width + GAP) / columns as f32 - GAP).min(self.natural_width()).min(CELL_MAX);
+        let width = if self.stand == Stand::Strip { self.width } else { cell };
+
+        // Each group takes as many cells as it has members, and begins a new line if those are not free.
+        let mut pieces: Vec<(usize, Crowd<'a>)> = Vec::new();
+        for (group, members) in &rosters {
+            let span = members.len().min(columns);
+            pieces.push((span, self.place_group(*group, members, span, (cell + GAP) * span as f32 - GAP)));
+        }
+        if !crowd.hidden.is_empty() {
+            let note = Area::new(0.0, 0.0, cell, NOTE);
+            pieces.push((1, Crowd { area: note, note: Some(note), ..Crowd::default() }));
+        }
+        let gap = if self.density >= Density::Tight { GAP / 2.0 } else { GAP };
+        let mut rest = &mut pieces[..];
+        let mut top = 0.0;
+        while !rest.is_empty() {
+            let fits = |count: &usize| rest[..*count].iter().map(|(span, _)| span).sum::<usize>() <= columns;
+            let count = (1..=rest.len()).take_while(fits).count();
+            let line;
+            (line, rest) = rest.split_at_mut(count);
+            top += crowd.add_line(line, width, top) + gap;
+        }
+        crowd.area = Area::new(0.0, 0.0, width, top - gap);
+        crowd
+    }
+
+    /// Places some members of a group in a grid, inside its frame if it has one.
+    fn place_group(&self, place: usize, members: &[usize], columns: usize, width: f32) -> Crowd<'a> {
+        let group = &self.world.groups[place];
+        let is_framed = self.is_framed(group);
+        let is_tight = self.density >= Density::Tight;
+        let padding = if !is_framed {
+            0.0
+        } else if is_tight {
+            6.0
+        } else {
+            PADDING
+        };
+        let header = if !is_framed {
+            0.0
+        } else if is_tight {
+            HEADER - 8.0
+        } else {
+            HEADER
+        };
+        let inner = Area::new(padding, header, width - 2.0 * padding, 0.0);
+        let gap = if is_tight { 2.0 } else { 6.0 };
+
+        let mut crowd = Crowd::default();
+        let mut top = inner.y;
+        for row in members.chunks(columns) {
+            let mut height = 0.0_f32;
+            for (column, member) in row.iter().enumerate() {
+                let cell = inner.column(column, columns, if is_framed { 4.0 } else { GAP });
+                let client = &group.members[*member];
+                let mut block = self.form(group, cell.width).block(client);
+                block.shift(cell.x, top);
+                height = height.max(block.area.height);
+                crowd.clients.push(PlacedClient { group: place, client, block, frame: None });
+            }
+            top += height + gap;
+        }
+
+        let has_foot =
+            is_framed && group.addition.is_some() && self.density == Density::Roomy && self.stand != Stand::Strip;
+        let addition = has_foot.then_some(Area { y: top, height: ADDITION, ..inner });
+        let bottom = addition.map_or(top - gap, Area::bottom) + padding * 0.7;
+        crowd.area = Area::new(0.0, 0.0, width, bottom);
+        if is_framed {
+            let header = Area::new(PADDING + 2.0, (header - 24.0) * 0.7, width - 2.0 * PADDING, 24.0);
+            crowd.frames.push(PlacedGroup { group: place, area: crowd.area, header, addition });
+            crowd.clients.iter_mut().for_each(|placed| placed.frame = Some(crowd.area));
+        }
+        crowd
+    }
+
+    /// Places as many clients as fit in a height, but at least one.
+    pub fn fold_to(&self, height: f32) -> Crowd<'a> {
+        let ranked = self.ranked();
+        let mut crowds = (2..=ranked.len()).rev().map(|count| self.place(&ranked[..count]));
+        crowds.find(|crowd| crowd.area.height <= height).unwrap_or_else(|| self.place(&ranked[..ranked.len().min(1)]))
+    }
+}
+
+impl<'a> Crowd<'a> {
+    /// Adds pieces side by side, evenly spread over a width. Returns the height of the line.
+    fn add_line(&mut self, pieces: &mut [(usize, Crowd<'a>)], width: f32, top: f32) -> f32 {
+        let taken: f32 = pieces.iter().map(|(_, piece)| piece.area.width).sum();
+        let height = pieces.iter().map(|(_, piece)| piece.area.height).fold(0.0, f32::max);
+        let between = (pieces.len() - 1) as f32;
+        let gap = ((width - taken) / (between + 2.0)).clamp(GAP, 90.0);
+        let mut left = (width - taken - gap * between) / 2.0;
+        for (_, piece) in pieces {
+            piece.shift(left, top + if piece.note.is_some() { (height - NOTE) / 2.0 } else { 0.0 });
+            left += piece.area.width + gap;
+            self.clients.append(&mut piece.clients);
+            self.frames.append(&mut piece.frames);
+            self.note = self.note.or(piece.note);
+        }
+        height
+    }
+
+    pub fn shift(&mut self, x: f32, y: f32) {
+        let moved = |area: Area| area.moved(x, y);
+        self.area = moved(self.area);
+        self.note = self.note.map(moved);
+        for placed in &mut self.clients {
+            placed.block.shift(x, y);
+            placed.frame = placed.frame.map(moved);
+        }
+        for frame in &mut self.frames {
+            frame.area = moved(frame.area);
+            frame.header = moved(frame.header);
+            frame.addition = frame.addition.map(moved);
+        }
+    }
+
+    /// The height in the crowd that is to be level with the middle of its topics: that of its avatars.
+    pub fn middle(&self) -> f32 {
+        match (self.clients.first(), self.clients.last()) {
+            (Some(first), Some(last)) if self.frames.is_empty() => first.block.center.y.midpoint(last.block.center.y),
+            _ => self.area.center().y,
+        }
+    }
+}

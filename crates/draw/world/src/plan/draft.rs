@@ -1,0 +1,360 @@
+//! Shares the room among the bands of one layout.
+
+use picture::{Area, Size};
+
+use super::bands::Band;
+use super::block::Density;
+use super::crowd::{Crowd, Request, Stand};
+use super::style::{Legibility, Logs, Style};
+use super::topics::{self, Column, Stack};
+use super::{Plan, brokers};
+use crate::{LaneKey, World};
+
+const MARGIN: f32 = 6.0;
+/// The gap above the brokers and the footer.
+const SECTION_GAP: f32 = 8.0;
+/// The room on a producer's wire for a waiting record and its hash dial.
+pub const DIAL_ROOM: f32 = 76.0;
+/// The hash dials are left out if the topics would be narrower than this.
+const TOPIC_WIDTH_WITH_DIALS: f32 = 380.0;
+/// A picture grows for so many lanes, even if they stay empty.
+const LANES_ALWAYS_WANTED: usize = 8;
+/// A layout that does not fit at all counts as so many folded things.
+const OVERFLOW: usize = 1_000_000;
+/// Each density of the clients above and below the topics, with the lowest tiles that it is worth.
+const DENSITIES: [(Density, f32); 4] =
+    [(Density::Roomy, 44.0), (Density::Compact, 26.0), (Density::Tight, 0.0), (Density::Bare, 0.0)];
+
+/// How things are folded if that is not enough: the density, and whether the footer and the brokers stay.
+const FOLDINGS: [(Density, bool, bool); 5] = [
+    (Density::Tight, true, true),
+    (Density::Bare, true, true),
+    (Density::Bare, false, true),
+    (Density::Least, false, true),
+    (Density::Least, false, false),
+];
+
+/// A layout with its sizes chosen, but without places.
+pub struct Draft<'a> {
+    world: &'a World,
+    size: Size,
+    bands: Vec<Band>,
+    /// For each band, its strip, or its columns of clients.
+    crowds: Vec<Vec<Crowd<'a>>>,
+    /// The gap between two bands, in which the wires run.
+    gap: f32,
+    has_dials: bool,
+    style: Style,
+    /// The lanes that may be drawn, the most important first, and the first of those that are.
+    ranked: Vec<LaneKey>,
+    shown: Vec<LaneKey>,
+    /// The heights of the brokers and the footer, with their gaps.
+    brokers: f32,
+    footer: f32,
+}
+
+impl<'a> Draft<'a> {
+    pub fn new(world: &'a World, size: Size, bands: Vec<Band>) -> Draft<'a> {
+        let with_gap = |height: f32| if height > 0.0 { height + SECTION_GAP } else { 0.0 };
+        let mut draft = Draft {
+            world,
+            size,
+            bands,
+            crowds: Vec::new(),
+            gap: 0.0,
+            has_dials: false,
+            style: Style::default(),
+            ranked: ranked_lanes(world),
+            shown: Vec::new(),
+            brokers: 0.0,
+            footer: with_gap(world.footer),
+        };
+        let ladder = Style::ladder(world.tiles);
+
+        // The clients and the brokers become denser until all lanes fit.
+        for (density, tile_min) in DENSITIES {
+            draft.brokers = with_gap(brokers::height(world, draft.page().width, density));
+            draft.place_clients(density, f32::MAX);
+            draft.shown.clone_from(&draft.ranked);
+            let fitting = draft.fitting(&ladder);
+            if fitting.iter().any(|style| style.tile.height >= tile_min) && draft.choose_style(&fitting) {
+                return draft;
+            }
+        }
+
+        for (density, keeps_footer, keeps_brokers) in FOLDINGS {
+            draft.footer = if keeps_footer { draft.footer } else { 0.0 };
+            draft.brokers = if keeps_brokers { draft.brokers } else { 0.0 };
+            if draft.fold(density, &ladder) {
+                break;
+            }
+        }
+        draft
+    }
+
+    fn page(&self) -> Area {
+        self.size.area().inset(if self.size.is_narrow() { 9.0 } else { 16.0 }, MARGIN)
+    }
+
+    /// The height for the bands.
+    fn room(&self) -> f32 {
+        self.page().height - self.brokers - self.footer
+    }
+
+    /// Gives the strips up to half of the room, and the lanes what remains. Returns whether a lane fits.
+    fn fold(&mut self, density: Density, ladder: &[Style]) -> bool {
+        let lowest = &ladder[ladder.len() - 1..];
+        self.shown.clone_from(&self.ranked);
+        self.style = lowest[0];
+        let lanes: f32 = self.bands.iter().map(|band| self.topics_height(band, 0.0)).sum();
+        self.place_clients(density, self.room() - lanes.min(self.room() * 0.55));
+        while self.fitting(lowest).is_empty() {
+            if self.shown.len() <= 1 {
+                self.choose_style(lowest);
+                return false;
+            }
+            self.shown.pop();
+        }
+        let fitting = self.fitting(ladder);
+        self.choose_style(&fitting)
+    }
+
+    /// Lays out all clients. The strips and their gaps take at most `limit` together.
+    fn place_clients(&mut self, density: Density, limit: f32) {
+        let world = self.world;
+        let width = self.page().width;
+        self.gap = [30.0, 22.0, 16.0, 14.0, 14.0][density as usize];
+        let strip_count = self.bands.iter().filter(|band| matches!(band, Band::Clients(_))).count();
+        let mut left = limit - self.gap * (self.bands.len() - 1) as f32;
+        let mut crowds = vec![Vec::new(); self.bands.len()];
+        let mut strips = 0.0;
+
+        // Producers come first and need least, so what they leave goes to the consumers.
+        let places = self.bands.iter().enumerate().filter_map(|(index, band)| match band {
+            Band::Clients(groups) => Some((index, groups)),
+            Band::Topics { .. } => None,
+        });
+        for (done, (index, groups)) in places.enumerate() {
+            let share = left / (strip_count - done) as f32;
+            let strip = Request { world, groups, stand: Stand::Strip, density, width }.fold_to(share);
+            left -= strip.area.height;
+            strips += strip.area.height + self.gap;
+            crowds[index].push(strip);
+        }
+
+        // Only one band has clients beside its topics, and they can be as high as it.
+        for (index, band) in self.bands.iter().enumerate() {
+            let Band::Topics { columns, beside } = band else { continue };
+            let width = (width * if columns.len() > 1 { 0.15 } else { 0.25 }).max(140.0);
+            let column = |(place, groups): (usize, &Vec<usize>)| {
+                let stand = match place {
+                    0 => Stand::First,
+                    _ if place < columns.len() => Stand::Between,
+                    _ => Stand::Last,
+                };
+                fit_column(Request { world, groups, stand, density: Density::Roomy, width }, self.room() - strips)
+            };
+            crowds[index].extend(beside.iter().enumerate().map(column));
+        }
+        self.crowds = crowds;
+
+        let writers = self
+            .crowds
+            .first()
+            .and_then(|crowds| crowds.first())
+            .filter(|_| matches!(self.bands[0], Band::Topics { .. }));
+        self.has_dials = writers.is_some_and(|crowd| crowd.clients.iter().any(|placed| placed.client.dial.is_some()));
+        self.has_dials &= self.topic_width() >= TOPIC_WIDTH_WITH_DIALS;
+    }
+
+    /// The gaps before and after a column of clients that stands at a place in its band.
+    fn gaps_around(&self, place: usize, count: usize) -> (f32, f32) {
+        let width = self.size.width / count as f32;
+        let before = if place == 0 { 0.0 } else { (width * 0.045).clamp(28.0, 70.0) };
+        let dial = if place == 0 && self.has_dials { DIAL_ROOM } else { 0.0 };
+        let after = if place == count { 0.0 } else { (width * 0.06).clamp(36.0, 96.0) + dial };
+        (before, after)
+    }
+
+    /// The width of the columns of topics in a band.
+    fn width_in(&self, band: usize) -> Option<f32> {
+        let Band::Topics { columns, .. } = &self.bands[band] else { return None };
+        let taken = |(place, crowd): (usize, &Crowd<'_>)| {
+            let (before, after) = self.gaps_around(place, columns.len());
+            let is_between = place > 0 && place < columns.len();
+            match crowd.clients.is_empty() {
+                true if is_between => 2.0 * SECTION_GAP,
+                true => 0.0,
+                false => before + crowd.area.width + after,
+            }
+        };
+        let clients: f32 = self.crowds[band].iter().enumerate().map(taken).sum();
+        Some((self.page().width - clients) / columns.len() as f32)
+    }
+
+    fn topic_width(&self) -> f32 {
+        (0..self.bands.len()).filter_map(|band| self.width_in(band)).fold(self.size.width, f32::min)
+    }
+
+    fn column<'b>(&'b self, topics: &'b [usize]) -> Column<'a, 'b> {
+        Column { world: self.world, topics, shown: &self.shown, style: self.style }
+    }
+
+    fn topics_height(&self, band: &Band, air: f32) -> f32 {
+        let Band::Topics { columns, .. } = band else { return 0.0 };
+        columns.iter().map(|topics| self.column(topics).height(air)).fold(0.0, f32::max)
+    }
+
+    fn band_height(&self, band: usize, air: f32) -> f32 {
+        let crowds = self.crowds[band].iter().map(|crowd| crowd.area.height);
+        crowds.fold(self.topics_height(&self.bands[band], air), f32::max)
+    }
+
+    fn bands_height(&self, air: f32) -> f32 {
+        (0..self.bands.len()).map(|band| self.band_height(band, air) + self.gap).sum::<f32>() - self.gap
+    }
+
+    /// Those of some styles that are low enough.
+    fn fitting(&mut self, ladder: &[Style]) -> Vec<Style> {
+        let mut fitting = ladder.to_vec();
+        fitting.retain(|style| {
+            self.style = *style;
+            self.bands_height(0.0) <= self.room() + 0.5
+        });
+        fitting
+    }
+
+    /// Takes the best of some styles that are low enough, and returns whether there is one.
+    fn choose_style(&mut self, fitting: &[Style]) -> bool {
+        let chosen = self.with_logs(|logs| logs.choose(fitting));
+        self.style = chosen.unwrap_or(self.style);
+        chosen.is_some()
+    }
+
+    fn with_logs<T>(&self, judge: impl FnOnce(&Logs<'_>) -> T) -> T {
+        let width = self.topic_width();
+        let lanes = self.shown.iter().map(|(topic, number)| &self.world.topics[*topic].lanes[*number as usize]);
+        let track = |style: Style| topics::track_width(self.world, style, width);
+        judge(&Logs { tiles: self.world.tiles, lanes: lanes.collect(), track: &track })
+    }
+
+    /// The height that it uses.
+    pub fn height(&self) -> f32 {
+        self.bands_height(0.0) + self.brokers + self.footer + 2.0 * MARGIN
+    }
+
+    /// How many things that could be drawn are not.
+    pub fn losses(&self) -> usize {
+        let is_missed = |(topic, number): &LaneKey| {
+            let is_empty = self.world.topics[*topic].lanes[*number as usize].content.final_end == 0;
+            !(is_empty && self.world.spares_empty_lanes && self.ranked.len() > LANES_ALWAYS_WANTED)
+        };
+        let lanes = self.ranked[self.shown.len()..].iter().filter(|key| is_missed(key));
+        let hidden = self.crowds.iter().flatten().flat_map(|crowd| &crowd.hidden);
+        let clients = hidden.filter(|(group, member)| self.world.groups[*group].members[*member].rank.is_some());
+        let sections =
+            usize::from(self.footer < self.world.footer) + usize::from(self.brokers == 0.0) * self.world.brokers.len();
+        let overflow = if self.height() > self.size.height + 1.0 { OVERFLOW } else { 0 };
+        lanes.count() + clients.count() + sections + overflow
+    }
+
+    /// What to compare layouts by. Less is better.
+    pub fn cost(&self) -> (usize, Legibility) {
+        (self.losses(), self.with_logs(|logs| logs.legibility(self.style)))
+    }
+
+    /// Places the bands. Spare height goes between the lanes, then between the bands, and then around them.
+    pub fn into_plan(mut self) -> Plan<'a> {
+        let page = self.page();
+        let air_max = (self.style.above() + 6.0).min(self.style.tile.height * 0.5) as u8;
+        let mut airs = (1..=air_max).rev().map(f32::from);
+        let air = airs.find(|air| self.bands_height(*air) <= self.room()).unwrap_or(0.0);
+        let spare = (self.room() - self.bands_height(air)).max(0.0);
+        let growth = (spare / (self.bands.len() + 1) as f32).min(24.0);
+        let around = spare - growth * (self.bands.len() - 1) as f32;
+
+        let mut stack = Stack::default();
+        let mut top = page.y + around / 2.0;
+        for band in 0..self.bands.len() {
+            let area = Area { y: top, height: self.band_height(band, air), ..page };
+            self.place_band(band, area, air, &mut stack);
+            top = area.bottom() + self.gap + growth;
+        }
+
+        // The footer and the brokers stand at the bottom.
+        let section = |bottom: f32, height: f32| {
+            (height > 0.0).then(|| Area { y: bottom - height + SECTION_GAP, height: height - SECTION_GAP, ..page })
+        };
+        Plan {
+            world: self.world,
+            size: self.size,
+            style: self.style,
+            stack,
+            has_dials: self.has_dials,
+            brokers: section(page.bottom(), self.brokers),
+            footer: section(page.bottom() - self.brokers, self.footer),
+            crowds: self.crowds.into_iter().flatten().collect(),
+        }
+    }
+
+    fn place_band(&mut self, band: usize, area: Area, air: f32, stack: &mut Stack<'a>) {
+        let (Band::Topics { columns, .. }, Some(width)) = (self.bands[band].clone(), self.width_in(band)) else {
+            return self.crowds[band][0].shift(area.x, area.y);
+        };
+
+        // Place the topics first, so that the clients can be level with their lanes.
+        let first_topic = stack.topics.len();
+        let mut lefts = Vec::new();
+        let mut left = area.x;
+        for (place, crowd) in self.crowds[band].iter().enumerate() {
+            let (before, after) = self.gaps_around(place, columns.len());
+            lefts.push(left + before);
+            if !crowd.clients.is_empty() {
+                left += before + crowd.area.width + after;
+            } else if place > 0 {
+                left += 2.0 * SECTION_GAP;
+            }
+            let Some(topics) = columns.get(place) else { continue };
+            let column = self.column(topics);
+            let drop = if columns.len() > 1 { 0.0 } else { (area.height - column.height(air)) / 2.0 };
+            column.place(Area::new(left, area.y + drop, width, area.height), air, stack);
+            left += width;
+        }
+
+        let lanes = stack.topics[first_topic..].iter().map(|topic| topic.lanes).reduce(Area::union).unwrap_or(area);
+        let lowest = if self.bands.len() == 1 { self.page().y + self.room() } else { area.bottom() };
+        let highest = if self.bands.len() == 1 { self.page().y } else { area.y };
+        for (crowd, left) in self.crowds[band].iter_mut().zip(lefts) {
+            let top = (lanes.center().y - crowd.middle()).min(lowest - crowd.area.height).max(highest);
+            crowd.shift(left, top);
+        }
+    }
+}
+
+/// The lanes that may be drawn, the most important first.
+fn ranked_lanes(world: &World) -> Vec<LaneKey> {
+    let mut ranked = Vec::new();
+    for (place, topic) in world.topics.iter().enumerate() {
+        ranked.extend(topic.lanes.iter().filter_map(|lane| Some((lane.rank?, (place, lane.number)))));
+    }
+    ranked.sort_unstable();
+    ranked.into_iter().map(|(_, key)| key).collect()
+}
+
+/// A column of clients at the first density at which it fits a height. At the last, it folds.
+fn fit_column<'a>(request: Request<'a, '_>, height: f32) -> Crowd<'a> {
+    if request.groups.is_empty() {
+        return Crowd::default();
+    }
+    let all = request.ranked();
+    let whole = |density| Some(Request { density, ..request }.place(&all)).filter(|crowd| crowd.area.height <= height);
+    let folded =
+        |density| Some(Request { density, ..request }.fold_to(height)).filter(|crowd| crowd.area.height <= height);
+    let has_frames = request.groups.iter().any(|group| request.world.groups[*group].frame.is_some());
+    [Density::Roomy, Density::Compact, Density::Tight]
+        .into_iter()
+        .find_map(whole)
+        .or_else(|| if has_frames { folded(Density::Tight) } else { None })
+        .or_else(|| folded(Density::Bare))
+        .unwrap_or_else(|| Request { density: Density::Least, ..request }.fold_to(height))
+}

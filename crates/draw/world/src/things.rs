@@ -1,0 +1,283 @@
+//! What is true at one moment, as plain data.
+//!
+//! Each thing has an [`Item`] without parts, which holds its id, its names, its label and its actions. Whatever decides
+//! a size must describe the whole run, so that the picture holds still.
+
+use std::ops::Range;
+
+use parts::bookmark::Bookmark;
+use parts::frame::Frame;
+use parts::record::{Lettering, Record};
+use parts::wire::Look;
+use parts::{Face, Status, client, lane, row, tag};
+use picture::marks::KeyStyle;
+use picture::{Control, Item, Tone};
+
+/// Decides what is folded first: a lower number stays longer, and `None` is never drawn.
+pub type Rank = Option<u16>;
+
+#[derive(Clone, Debug, Default)]
+pub struct World {
+    pub topics: Vec<Topic>,
+    /// Every client is in one. A client that stands alone has a group without a frame.
+    pub groups: Vec<Group>,
+    pub brokers: Vec<Broker>,
+    pub tiles: Tiles,
+    /// Whether a countdown can have a button, for which each status then leaves room.
+    pub has_controls: bool,
+    /// Whether a task depends on the buttons of the clients, which then stay however little room there is.
+    pub needs_buttons: bool,
+    /// Whether the picture folds lanes that stay empty rather than grow for them.
+    pub spares_empty_lanes: bool,
+    /// Whether it stands beside a picture of another run, and must have the same layout whatever its logs hold.
+    pub is_compared: bool,
+    /// The height below everything else that the view draws in itself, if it can be spared.
+    pub footer: f32,
+}
+
+/// What all records of a picture have to show. They share one size.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Tiles {
+    pub lettering: Lettering,
+    /// Whether any record has a key or a value to show. Blank tiles stay small.
+    pub has_keys: bool,
+    pub offsets: Offsets,
+    /// The logs fold rather than shrink their records to bars.
+    pub needs_keys: bool,
+    /// The logs fold rather than lose their values.
+    pub needs_values: bool,
+    /// The logs have no known end, so their length decides nothing.
+    pub is_open_ended: bool,
+    /// Draws the logs as bars without records, on which so many offsets fill a lane.
+    pub scale: Option<u64>,
+    /// The most bookmarks that a lane has at any time.
+    pub bookmarks: usize,
+    /// The rows of brackets that a lane needs. The first shares its row with the bookmarks.
+    pub bracket_rows: u8,
+    /// Whether a [`Limit`] needs its caption.
+    pub names_limits: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Offsets {
+    Never,
+    #[default]
+    WithRoom,
+    Always,
+}
+
+#[derive(Clone, Debug)]
+pub struct Topic {
+    pub item: Item,
+    /// What a focus calls it.
+    pub name: String,
+    /// `None` while nothing may show that the topic will exist.
+    pub frame: Option<Frame>,
+    /// For the right end of its title's line, the most important first.
+    pub controls: Vec<Control>,
+    pub badge: Option<(Item, Status)>,
+    pub lanes: Vec<Lane>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Lane {
+    pub item: Item,
+    pub number: u32,
+    pub rank: Rank,
+    /// `None` while it only reserves its room.
+    pub state: Option<lane::State>,
+    pub exists: bool,
+    pub tag: Option<(String, tag::State)>,
+    pub content: row::Content,
+    /// The first offset that has not been deleted.
+    pub start: u64,
+    pub record_count: u64,
+    /// Whether it has a bookmark at any time.
+    pub is_read: bool,
+    /// Whether the view writes into the free places, which then have no dots.
+    pub has_note: bool,
+    /// The style of the record that is on its way here.
+    pub awaited: Option<KeyStyle>,
+    /// In the order of their offsets.
+    pub marks: Vec<Mark>,
+    pub limits: Vec<Limit>,
+    /// The most important first.
+    pub brackets: Vec<Bracket>,
+}
+
+/// A bookmark at an offset.
+#[derive(Clone, Debug)]
+pub struct Mark {
+    pub item: Item,
+    pub offset: u64,
+    pub bookmark: Bookmark,
+    /// The id of the client whose wire starts here, if that stands below a single lane.
+    pub client: Option<String>,
+    /// Wordings of what stands beside it, the longest first.
+    pub caption: Vec<String>,
+}
+
+/// A line across a lane, such as the last stable offset.
+#[derive(Clone, Debug)]
+pub struct Limit {
+    pub item: Item,
+    pub offset: u64,
+    pub caption: Status,
+}
+
+/// A bracket under some offsets.
+#[derive(Clone, Debug)]
+pub struct Bracket {
+    pub item: Item,
+    pub offsets: Range<u64>,
+    pub caption: Status,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Group {
+    pub frame: Option<(Item, Frame)>,
+    /// The button that adds a member.
+    pub addition: Option<Control>,
+    pub members: Vec<Client>,
+    pub is_reader: bool,
+    /// The places in [`World::topics`] of what it reads and writes at any time.
+    pub reads: Vec<usize>,
+    pub writes: Vec<usize>,
+    /// The most tags that a member has at any time, and the longest name on them.
+    pub tag_count: usize,
+    pub widest_tag: String,
+    /// Whether its members show the records that they have read.
+    pub holds_records: bool,
+}
+
+#[derive(Clone, Debug)]
+pub struct Client {
+    pub item: Item,
+    /// What a focus calls it.
+    pub key: String,
+    pub rank: Rank,
+    pub name: String,
+    pub face: Face,
+    /// `None` while it only reserves its room.
+    pub state: Option<client::State>,
+    pub has_started: bool,
+    pub is_selected: bool,
+    pub status: Option<Status>,
+    pub wait: Option<Wait>,
+    pub tags: Vec<Tag>,
+    /// What it has read last, the oldest first.
+    pub copies: Vec<Copy>,
+    /// The most important first.
+    pub buttons: Vec<Control>,
+    pub dial: Option<Dial>,
+    pub sending: Option<Sending>,
+    pub connections: Vec<Connection>,
+}
+
+impl Client {
+    /// A client that only reserves its room.
+    pub fn new(item: Item, key: &str, name: &str, face: Face, rank: Rank) -> Client {
+        Client {
+            item,
+            key: key.to_owned(),
+            rank,
+            name: name.to_owned(),
+            face,
+            state: None,
+            has_started: false,
+            is_selected: false,
+            status: None,
+            wait: None,
+            tags: Vec::new(),
+            copies: Vec::new(),
+            buttons: Vec::new(),
+            dial: None,
+            sending: None,
+            connections: Vec::new(),
+        }
+    }
+}
+
+/// A countdown, which takes the place of a status.
+#[derive(Clone, Debug)]
+pub struct Wait {
+    pub item: Item,
+    /// The share of the time that remains.
+    pub left: f32,
+    pub wordings: Vec<String>,
+    pub skip: Option<Control>,
+}
+
+/// A partition beside a consumer or in a broker.
+#[derive(Clone, Debug)]
+pub struct Tag {
+    pub item: Item,
+    /// Its names, the longest first.
+    pub wordings: Vec<String>,
+    pub state: tag::State,
+    /// The id of the tag that is to move here.
+    pub source: Option<String>,
+}
+
+/// A lane, by the place of its topic in [`World::topics`] and its number.
+pub type LaneKey = (usize, u32);
+
+/// A record that a consumer has read.
+#[derive(Clone, Debug)]
+pub struct Copy {
+    pub item: Item,
+    pub record: Record,
+    pub source: (LaneKey, u64),
+    /// The id under which it travels, if it has just been read.
+    pub traveling: Option<String>,
+}
+
+/// A producer's partitioner.
+#[derive(Clone, Debug)]
+pub struct Dial {
+    pub item: Item,
+    /// The key that it has just sent to a lane.
+    pub decision: Option<(KeyStyle, LaneKey)>,
+    /// The lines above it, each with its wordings. Their number stays the same.
+    pub lines: Vec<Vec<String>>,
+    /// The wordings of the same in one line.
+    pub brief: Vec<String>,
+    pub tone: Tone,
+}
+
+/// The records that have left a producer's application, but are not in a log yet.
+#[derive(Clone, Debug)]
+pub struct Sending {
+    /// The first is drawn. The others wait behind it, so that they go on from there.
+    pub items: Vec<Item>,
+    pub record: Record,
+}
+
+/// The wires between a client and one topic.
+#[derive(Clone, Debug)]
+pub struct Connection {
+    pub topic: usize,
+    pub is_writing: bool,
+    /// What is drawn if there is no wire for each lane.
+    pub whole: Wire,
+    pub lanes: Vec<(u32, Wire)>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Wire {
+    pub item: Item,
+    pub look: Look,
+}
+
+#[derive(Clone, Debug)]
+pub struct Broker {
+    pub item: Item,
+    pub rank: u16,
+    pub frame: Frame,
+    pub rack: Option<(Item, String)>,
+    pub wait: Option<Wait>,
+    pub tags: Vec<Tag>,
+    /// The wordings of what stands for the tags if they do not fit.
+    pub summary: Vec<String>,
+    pub buttons: Vec<Control>,
+}
