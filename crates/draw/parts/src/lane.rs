@@ -40,8 +40,9 @@ pub fn track(area: Area, state: State) -> Part {
 }
 
 /// A dot in each free place, which shows that the log grows to the right.
-pub fn dots(row: &Row) -> impl Iterator<Item = Part> {
-    let free = row.cells.iter().filter(|(cell, _)| *cell == Cell::Free);
+/// The first `taken` of those places hold something else.
+pub fn dots(row: &Row, taken: usize) -> impl Iterator<Item = Part> {
+    let free = row.cells.iter().filter(|(cell, _)| *cell == Cell::Free).skip(taken);
     free.map(|(_, place)| Part::circle(place.center(), if place.height < 40.0 { 1.5 } else { 2.5 }).fill(Tone::Wire))
 }
 

@@ -225,3 +225,41 @@ impl Row {
         Area::new(left, self.area.y, right - left, self.area.height)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cells(width: f32, content: &Content) -> Vec<Cell> {
+        let row = Row::new(Area::new(0.0, 0.0, width, 26.0), 40.0, content);
+        assert!(row.cells.iter().all(|(_, area)| area.right() <= width + 0.5));
+        row.cells.into_iter().map(|(cell, _)| cell).collect()
+    }
+
+    #[test]
+    fn a_log_that_fits_exactly_folds_nothing() {
+        let content = Content { end: 3, final_end: 9, ..Content::default() };
+        assert_eq!(cells(130.0, &content), [0, 1, 2].map(Cell::Offset));
+    }
+
+    #[test]
+    fn a_long_log_keeps_its_newest_records_and_the_one_after_a_bookmark() {
+        let content = Content { end: 90, final_end: 90, anchors: vec![20], ..Content::default() };
+        let kept =
+            [Cell::Fold(0..20), Cell::Offset(20), Cell::Fold(21..88), Cell::Offset(88), Cell::Offset(89), Cell::Free];
+        assert_eq!(cells(260.0, &content), kept);
+    }
+
+    #[test]
+    fn every_offset_has_exactly_one_cell_at_any_width() {
+        let content = Content { end: 50, final_end: 60, anchors: vec![0, 7, 8, 49], ..Content::default() };
+        for width in (100..900).step_by(7) {
+            let offsets = cells(width as f32, &content).into_iter().flat_map(|cell| match cell {
+                Cell::Offset(offset) => offset..offset + 1,
+                Cell::Fold(offsets) => offsets,
+                Cell::Free => 0..0,
+            });
+            assert!(offsets.eq(0..50), "{width} px");
+        }
+    }
+}

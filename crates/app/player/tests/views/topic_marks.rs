@@ -292,3 +292,12 @@ fn consumers_that_resume_together_share_a_key_moment() {
     labels.dedup();
     assert_eq!(labels, ["A stops polling", "B stops polling", "A and B poll again"]);
 }
+
+#[test]
+fn a_repeat_is_marked_only_on_the_copy_that_was_read_second() {
+    let text = "topic until=40s\ntopic t partitions=1\ngroup A,B session.timeout.ms=6s auto.commit.interval.ms=20s\n\
+        group C name=audit\n8s p send t a\n10s A crash";
+    let picture = player::figures::Still::new(text, None, None).unwrap().picture(900.0, None);
+    let is_marked = |name: &str| picture.item(&format!("read:{name}:1")).expect("it has read a record").parts.len() > 5;
+    assert_eq!(["A", "B", "C"].map(is_marked), [false, true, false]);
+}

@@ -49,7 +49,9 @@ pub fn draw(
     }
     if !own.has_note {
         picture.add(
-            Item::new(format!("room:{name}")).with(Part::rect(placed.track, 0.0)).with_all(lane::dots(&placed.row)),
+            Item::new(format!("room:{name}"))
+                .with(Part::rect(placed.track, 0.0))
+                .with_all(lane::dots(&placed.row, usize::from(own.awaited.is_some()))),
         );
     }
     picture.add(next_place(placed, name));

@@ -247,7 +247,7 @@ impl Form<'_> {
 
         // Tags share the line of a short name. Their first row is level with the avatar.
         let mut lines = Lines { next: words };
-        if tags > 0.0 && name + tags <= words.width + GAP || name == 0.0 && tags > 0.0 {
+        if tags > 0.0 && (name == 0.0 || name + tags <= words.width + GAP) {
             lines.next.y = (block.center.y - block.tag_height / 2.0).max(inner.y);
             let (left, right) = words.split_left(name, if name > 0.0 { GAP } else { 0.0 });
             let line = lines.take(self.tags_height(right.width));

@@ -123,7 +123,12 @@ impl<'a> Draft<'a> {
     fn place_clients(&mut self, density: Density, limit: f32) {
         let world = self.world;
         let width = self.page().width;
-        self.gap = [30.0, 22.0, 16.0, 14.0, 14.0][density as usize];
+        self.gap = match density {
+            Density::Roomy => 36.0,
+            Density::Compact => 22.0,
+            Density::Tight => 16.0,
+            Density::Bare | Density::Least => 14.0,
+        };
         let strip_count = self.bands.iter().filter(|band| matches!(band, Band::Clients(_))).count();
         let mut left = limit - self.gap * (self.bands.len() - 1) as f32;
         let mut crowds = vec![Vec::new(); self.bands.len()];
@@ -283,7 +288,7 @@ impl<'a> Draft<'a> {
 
         // The footer and the brokers stand at the bottom.
         let section = |bottom: f32, height: f32| {
-            (height > 0.0).then(|| Area { y: bottom - height + SECTION_GAP, height: height - SECTION_GAP, ..page })
+            (height > 0.0).then_some(Area { y: bottom - height + SECTION_GAP, height: height - SECTION_GAP, ..page })
         };
         Plan {
             world: self.world,

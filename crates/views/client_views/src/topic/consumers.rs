@@ -1,5 +1,6 @@
 //! Describes the consumers and their groups: their wires, the records that they have read, and their buttons.
 
+use analysis::spans::{Kind, Span};
 use audit::Harm;
 use engine::NodeId;
 use engine::group::GroupState;
@@ -20,7 +21,7 @@ use viewkit::{Find, Offers, names, status};
 use world::{Client, Copy, Group, Rank};
 
 use super::attention::{self, Attention};
-use super::client_topics::{assigned, is_share};
+use super::client_topics::assigned;
 use super::model::Model;
 use super::tags::Tenures;
 use super::{backlog, consumer_status, controls, links, producer_status, producers, records, waits, words};
@@ -82,6 +83,12 @@ pub fn groups(
             client.status = trouble;
         }
         producers::add_traffic(model, producer, client, topics, ids);
+    }
+
+    // A figure's readers stand below a single lane in the order of their last bookmarks, so that no wires cross.
+    if model.is_single() && model.layers.backlog && !model.may_command() {
+        let last = |client: &Client| model.run.last.consumer(&client.key)?.positions.first().map(|at| at.position);
+        groups.sort_by_cached_key(|group| group.members.iter().filter_map(last).max().unwrap_or(0));
     }
     groups
 }
@@ -196,7 +203,7 @@ fn describe(model: &Model<'_>, tenures: &Tenures<'_>, place: usize, rank: Rank, 
     }
     if !model.conceals(&id) {
         client.buttons = buttons(model, (&id, name), &offers);
-        client.copies = copies(model, now);
+        client.copies = copies(model, place, now);
     }
     connect(model, tenures, place, &mut client, topics);
     client
@@ -247,23 +254,22 @@ fn connect(model: &Model<'_>, tenures: &Tenures<'_>, place: usize, client: &mut 
 }
 
 /// The records that a consumer has read last. Reading sends a copy, and the record stays in its log.
-fn copies(model: &Model<'_>, now: &ConsumerSnapshot) -> Vec<Copy> {
-    let copy = |(read, number): (&ReadRecord, u64)| {
+fn copies<'a>(model: &Model<'a>, place: usize, now: &'a ConsumerSnapshot) -> Vec<Copy> {
+    let copy = |(read, number): (&'a ReadRecord, u64)| {
         let topic = model.place_of_topic(&read.topic)?;
         let mut tile = records::tile(model, &read.record);
         if is_aborted(model, read) {
             tile.state = record::State::Aborted;
         }
-        let is_repeat = model.run.audit.harm_at(&read.topic, read.partition, read.offset) == Some(Harm::Reprocessed);
-        tile.badge = (is_repeat && !is_share(now)).then(|| records::badge(Harm::Reprocessed));
+        tile.badge = is_repeat(model, place, read).then(|| records::badge(Harm::Reprocessed));
 
-        let place = place_of(&format!("{}-{}", read.topic, read.partition), read.offset, &read.record);
+        let stored = place_of(&format!("{}-{}", read.topic, read.partition), read.offset, &read.record);
         let label = tr!(
             "Offset {offset}: {content}",
             offset = read.offset,
             content = logs::key_label(logs::key_of(&read.record))
         );
-        let item = Item::new(format!("read:{}:{number}", now.name)).of_record(place).label(label);
+        let item = Item::new(format!("read:{}:{number}", now.name)).of_record(stored).label(label);
         let is_traveling =
             model.input.cue.is_some() && model.input.now.0 < read.read.time.0 + TRAVELING && model.followed.is_none();
         let traveling = is_traveling.then(|| format!("copy:{}:{number}", now.name));
@@ -273,6 +279,25 @@ fn copies(model: &Model<'_>, now: &ConsumerSnapshot) -> Vec<Copy> {
     let mut copies = Vec::from_iter(numbered.filter_map(copy).take(COPIES_MAX));
     copies.reverse();
     copies
+}
+
+/// Whether a consumer's group had processed a record before this read. The member that read it first has lost the
+/// partition since, or has read it again.
+fn is_repeat<'a>(model: &Model<'a>, place: usize, read: &'a ReadRecord) -> bool {
+    let consumer = &model.consumers[place];
+    let partition = (&*read.topic, read.partition);
+    let covers = |span: &Span<'_>| {
+        span.kind == Kind::Harmed(Harm::Reprocessed)
+            && span.reader == Some(model.readers[consumer.reader].name)
+            && span.partition == partition
+            && span.offsets.contains(&read.offset)
+    };
+    let is_later = |other: &ReadRecord| {
+        (&*other.topic, other.partition) == partition && other.offset == read.offset && other.read > read.read
+    };
+    model.spans.iter().any(covers)
+        && model.owner_of(partition, consumer.reader).is_some_and(|(owner, _)| owner == place)
+        && !consumer.now.into_iter().flat_map(|now| &now.recent).any(is_later)
 }
 
 /// Whether a record that was read belongs to an aborted transaction, as only a `read_uncommitted` consumer's can.

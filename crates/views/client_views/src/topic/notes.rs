@@ -1,19 +1,21 @@
-//! Draws what is written into empty lanes, and the request with which a transaction ends.
+//! Draws what stands in the free places of the lanes, and the request with which a transaction ends.
 
 use analysis::spans::Kind;
 use audit::Harm;
 use engine::snapshot::TransactionSnapshot;
 use engine::transaction::{ClientState, TransactionState};
 use messages::tr;
+use parts::record::State;
+use parts::row::Cell;
 use parts::wire::{self, Look};
 use picture::{Area, Item, ItemId, Picture, Tone, marks};
 use viewkit::logs::{self, Log};
-use viewkit::{Countdown, Font, Wait, font_size};
-use world::Plan;
+use viewkit::{Countdown, Font, Wait, font_size, harm, path};
+use world::{PlacedLane, Plan};
 
 use super::model::Model;
 use super::spans::Marking;
-use super::{blank, lanes, producers, waits};
+use super::{blank, lanes, producers, records, waits};
 
 /// Whether there are neither records nor clients, so that each lane describes its partition instead.
 fn is_idle(model: &Model<'_>) -> bool {
@@ -52,6 +54,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
             let line = Area { width: line.width.min(620.0), ..line };
             Countdown { id: &id, what, since: wait.since, until: wait.until }.draw(picture, &model.input, line);
         }
+        draw_lost(picture, model, lane);
         if model.is_named("deleted:") {
             logs::keep_name(picture, &format!("deleted:{}", log.name), lane.row.place(0), Tone::Dim);
         }
@@ -74,6 +77,27 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
         {
             logs::keep_name(picture, name, plan.logs(), Tone::Ink);
         }
+    }
+}
+
+/// Draws each lost record as a ghost, until another record takes its offset.
+fn draw_lost(picture: &mut Picture, model: &Model<'_>, lane: &PlacedLane<'_>) {
+    // In an incident, a ghost would give the cause away.
+    if model.run.audit.count(Harm::Lost) == 0 || model.input.subject.symptom.is_some() {
+        return;
+    }
+    let log = model.log(lane.key);
+    let findings = model.run.audit.findings(Harm::Lost);
+    let free = lane.row.cells.iter().filter(|(cell, _)| *cell == Cell::Free);
+    for (offset, (_, area)) in (log.end..).zip(free).skip(usize::from(lane.lane.awaited.is_some())) {
+        let finding = findings.iter().rfind(|it| log.is(&it.partition) && it.offset == Some(offset));
+        let Some(record) = finding.and_then(|finding| finding.record.as_ref()) else { continue };
+        let mut tile = records::tile(model, record).in_state(State::Lost);
+        tile.badge = Some(records::badge(Harm::Lost));
+        let label = tr!("Offset {offset}: {content}", content = logs::key_label(logs::key_of(record)));
+        let label = tr!("{first}, {second}", first = label, second = harm::word(Harm::Lost));
+        let item = Item::new(format!("ghost:{}@{offset}", log.name)).with_all(tile.parts(*area)).label(label);
+        picture.add(item.of_record(path::place_of(&log.name, offset, record)).inside(log.id()));
     }
 }
 

@@ -60,12 +60,12 @@ pub fn tiles(model: &Model<'_>, topics: &[world::Topic]) -> Tiles {
     lettering.include(&longest.to_string(), if has_states { tr!("avail." as "short record state") } else { "" });
     lettering.value = lettering.value.max(model.moved.tag_width());
 
-    let readers = lanes().map(|lane| lane.marks.len() + lane.brackets.len()).max().unwrap_or(0);
+    let brackets = lanes().map(|lane| lane.brackets.len()).max().unwrap_or(0);
     let for_each_reader = 1 + usize::from(model.layers.positions);
     let bookmarks_in = |topic: &Topic<'_>| {
         model.readers.iter().filter(|it| it.topics().any(|name| name == topic.name)).count() * for_each_reader
     };
-    let bracket_rows = if model.layers.positions { readers.min(3) as u8 } else { 1 };
+    let bracket_rows = if model.layers.positions { 1 + brackets.min(2) as u8 } else { 1 };
     Tiles {
         lettering,
         has_keys,
