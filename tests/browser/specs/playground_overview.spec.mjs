@@ -1,13 +1,13 @@
 // The playground's first screen: its controls, cards, dock and keyboard path, and the widget with the overview.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
-import { SCRIPTED, card, clickItem, node, openPlayground, openTerminal, rest, status, tool, useTool } from "../playground_page.mjs";
+import { SCRIPTED, card, clickItem, enterItem, node, openPlayground, openTerminal, rest, status, tool, useTool } from "../playground_page.mjs";
 import { copyLink } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP });
 
-/** The site's header has 10, the toolbar 13, the picture 24 and the time bar 5. */
-const CONTROLS_MAX = 52;
+/** The site's header has 10, the toolbar 13, the picture 12 and the time bar 5. */
+const CONTROLS_MAX = 40;
 const KEY_PRESSES_MAX = 15;
 const WORKBENCH = { tag: "@workbench" };
 
@@ -18,7 +18,7 @@ const overflow = (page) => page.evaluate(() => document.documentElement.scrollHe
 test("an example opens on a running overview with few controls", WORKBENCH, async ({ page, axe }) => {
   await openPlayground(page, SCRIPTED);
   await expect(page.locator(".play .figure")).toHaveAttribute("data-view", "overview");
-  await control(page, "consumer:B/more").waitFor({ timeout: 60_000 });
+  await expect(node(page, "consumer:B")).toHaveAttribute("aria-label", /of group/, { timeout: 60_000 });
   await rest(page);
   const names = await page.locator("a, button, select, input, summary, [role=slider]").evaluateAll((all) =>
     all.filter((one) => one.checkVisibility() && one.getBoundingClientRect().right > 0).map((one) => one.ariaLabel ?? one.textContent));
@@ -54,13 +54,11 @@ for (const viewport of [LAPTOP, PHONE]) {
     await rest(page);
     const headline = await box(page, '.picture-svg [data-id="outcome"]');
     for (const id of ["producer:checkout", "topic:orders", "topic:payments"]) {
-      await control(page, `${id}/more`).click();
+      await enterItem(page, id);
       await expect(card(page)).toBeInViewport({ ratio: 1 });
       expect((await card(page).boundingBox()).y, id).toBeGreaterThanOrEqual(headline.y + headline.height);
       await page.keyboard.press("Escape");
-      await expect(control(page, `${id}/more`)).toBeFocused();
-      // The focus ring stays inside the button, clear of the text beside it.
-      await expect(control(page, `${id}/more`)).toHaveCSS("outline-offset", "-2px");
+      await expect(page.getByRole("tree")).toBeFocused();
     }
     await clickItem(page, "partition:payments-1");
     await card(page).getByRole("button", { name: "Segments" }).click();
@@ -162,7 +160,7 @@ test("a widget with only the overview runs an example, and has menus in place of
   await page.keyboard.press("Enter");
   await expect(library).toHaveText("KafkaJS");
   await expect(library).toBeFocused();
-  await control(page, "broker:1/more").click();
+  await enterItem(page, "broker:1");
   await page.getByRole("menuitem", { name: "Kill" }).click();
   await expect(node(page, "broker:1")).toHaveAttribute("aria-label", /Down/);
 });

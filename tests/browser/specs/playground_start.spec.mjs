@@ -3,7 +3,7 @@ import MarkdownIt from "markdown-it";
 
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
-import { card, node, openPanel, openPlayground, openScript, rest, status, tool, useTool } from "../playground_page.mjs";
+import { card, clickItem, node, openPanel, openPlayground, openScript, rest, status, tool, useTool } from "../playground_page.mjs";
 import { snippet } from "../share_dialog.mjs";
 import { published } from "../snippets.mjs";
 
@@ -76,7 +76,7 @@ test("an empty cluster is built from its placeholders", WORKBENCH, async ({ page
 
 test("a producer's card sends a value and then a tombstone for the same key", WORKBENCH, async ({ page, axe }) => {
   await openPlayground(page);
-  await control(page, "producer:mobile-app/more").click();
+  await clickItem(page, "producer:mobile-app");
   const [key, value] = ["Key", "Value"].map((name) => card(page).getByLabel(name, { exact: true }));
   await key.fill("");
   await card(page).getByRole("button", { name: "Send tombstone" }).click();
@@ -86,20 +86,21 @@ test("a producer's card sends a value and then a tombstone for the same key", WO
   await value.fill("cancelled");
   await value.press("Enter");
   await expect(status(page)).toContainText("You sent “cancelled” with key mia from mobile-app to orders. It is in orders-1");
-  await control(page, "producer:mobile-app/more").click();
+  await clickItem(page, "producer:mobile-app");
   await expect(key).toHaveValue("mia");
   await card(page).getByRole("button", { name: "Send tombstone" }).click();
   await expect(await openScript(page)).toHaveValue(/mobile-app send orders mia value=cancelled\n.* mobile-app tombstone orders mia/);
 });
 
-test("a topic's card opens at its button, and a refusal covers nothing", WORKBENCH, async ({ page }) => {
+test("a topic's card opens at its title, and a refusal covers nothing", WORKBENCH, async ({ page }) => {
   await openPlayground(page);
   await rest(page);
-  await control(page, "topic:orders/more").click();
+  await clickItem(page, "topic:orders");
   await expect(card(page)).toBeVisible();
-  const [button, opened] = [await control(page, "topic:orders/more").boundingBox(), await card(page).boundingBox()];
-  expect(opened.y - button.y - button.height).toBeLessThan(10);
-  expect([opened.x < button.x, button.x < opened.x + opened.width]).toEqual([true, true]);
+  const title = await page.locator('.picture-svg [data-id="topic:orders"] text').first().boundingBox();
+  const opened = await card(page).boundingBox();
+  expect(opened.y - title.y - title.height).toBeLessThan(10);
+  expect([opened.x < title.x, title.x < opened.x + opened.width]).toEqual([true, true]);
   await page.keyboard.press("Escape");
   await expect(card(page)).toBeHidden();
 

@@ -15,7 +15,7 @@ mod workload;
 
 use engine::{Command, InputError, Snapshot};
 use moves::actions::{Offer, Starts, State, Verb, library_switch};
-use picture::{Action, Area, Control, ControlKind, Item, ItemId, MoveId, Picture, Segment, ViewChange};
+use picture::{Action, Area, Item, ItemId, MoveId, Part, Picture, Segment, Shape, ViewChange};
 use player::Player;
 use views::{libraries, offer_entry};
 
@@ -191,13 +191,12 @@ pub fn item_of<'a>(picture: &'a Picture, id: &str) -> Option<&'a Item> {
     picture.item(id).or_else(|| picture.items.iter().map(|item| &**item).find(selects_it))
 }
 
-/// Returns the area that an item's card opens beside. That is the item, unless its "…" button stands apart from it, as
-/// at the far end of a topic's heading.
+/// Returns the area that an item's card opens beside. For the frame of a topic or a group, that is its title.
 pub fn anchor(picture: &Picture, id: &str) -> Option<Area> {
-    let item = item_of(picture, id)?.bounds();
-    let opens_it = |control: &&Control| matches!(&control.kind, ControlKind::Button(Action::View(ViewChange::Select(own)), _) if own == id);
-    let button = picture.controls.iter().find(opens_it).map(|control| control.area);
-    Some(button.filter(|button| button.x >= item.right()).unwrap_or(item))
+    let item = item_of(picture, id)?;
+    let is_frame = matches!(id.parse(), Ok(ItemId::Topic(_) | ItemId::Group(_)));
+    let title = item.parts.iter().find(|part| is_frame && matches!(part.shape, Shape::Text(_)));
+    Some(title.map_or(item.bounds(), Part::bounds))
 }
 
 /// Returns the commands that restart a client, or its whole group, with another client library.

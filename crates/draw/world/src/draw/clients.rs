@@ -64,7 +64,11 @@ fn shortened(button: &Control) -> Control {
 }
 
 fn aligned(font: Font, line: Area, wordings: &[String], align: Align) -> Text {
-    let x = [0.0, 0.5, 1.0][align as usize];
+    let x = match align {
+        Align::Start => 0.0,
+        Align::Middle => 0.5,
+        Align::End => 1.0,
+    };
     Text { align, ..font.fit(line.at(x, 0.5), wordings, line.width) }
 }
 

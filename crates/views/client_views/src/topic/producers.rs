@@ -6,7 +6,6 @@ use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState, Transacti
 use engine::transaction::ClientState;
 use messages::{tr, trn};
 use moves::actions::{self, Offer, Verb};
-use parts::Status;
 use parts::client::State;
 use parts::record::Record;
 use parts::wire::Look;
@@ -95,12 +94,10 @@ fn describe(
         false => buttons(model, (&id, name), &offers),
     };
 
-    let usual = Status::new(words::sent(now.sent_count), Tone::Dim);
-    let label = tr!(
-        "{label}: {value}",
-        label = tr!("Producer {name}"),
-        value = client.status.as_ref().unwrap_or(&usual).wordings[0]
-    );
+    let library = producer_status::library_name(&now.client);
+    let sent = words::sent(now.sent_count);
+    let mut label = tr!("{label}: {first}, {second}", label = tr!("Producer {name}"), first = library, second = sent);
+    label.extend(client.status.iter().map(|status| tr!(", {detail}", detail = status.wordings[0])));
     client.item = offers.attach(client.item.label(label));
     client.is_selected = model.input.subject.selection.as_ref() == Some(&id);
     client.state = Some(match (now.process, now.state, now.client_state) {
