@@ -42,9 +42,12 @@ test("a lesson opens in the playground in its own view", async ({ page }) => {
 test("a link is cut with two clicks, and the cluster view has cards and an inspector", { tag: ["@broker-views", "@panels"] }, async ({ page, axe }) => {
   await openPlayground(page, SHOP);
   await rest(page);
-  const id = "link:orders-0:web-shop";
-  const box = await page.locator(`.play svg [data-id="${id}"]`).boundingBox();
-  await page.mouse.click(box.x + box.width * 0.42, box.y + box.height / 2);
+  const id = "link::web-shop";
+  const { x, y } = await page.locator(`.play svg [data-id="${id}"] :is(path, polyline)`).first().evaluate((wire) => {
+    const middle = wire.getPointAtLength(wire.getTotalLength() * 0.6).matrixTransform(wire.getScreenCTM());
+    return { x: middle.x, y: middle.y };
+  });
+  await page.mouse.click(x, y);
   await card(page).getByRole("button", { name: "Cut" }).click();
   await expect(node(page, id)).toHaveAttribute("aria-label", /cut$/);
 

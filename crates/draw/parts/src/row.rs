@@ -24,6 +24,8 @@ pub struct Content {
     pub is_awaiting: bool,
     /// Offsets that stay in sight if they can, the most important first.
     pub anchors: Vec<u64>,
+    /// Whether the first of those stays even if no room is left for the newest records.
+    pub needs_first_anchor: bool,
     /// The offsets of transaction markers, which are narrower than records.
     pub markers: Vec<u64>,
     /// The column of each offset, if some columns stay empty. It is ignored unless all columns fit.
@@ -118,9 +120,11 @@ impl Row {
             return row;
         }
         for islands in (0..=content.anchors.len().min(3)).rev() {
-            let least = if islands == 0 { 0 } else { NEWEST_MIN };
+            let is_last_resort = islands <= usize::from(content.needs_first_anchor);
+            let least = if is_last_resort { 0 } else { NEWEST_MIN };
+            let free = if islands > 0 && is_last_resort { 0 } else { spare + u64::from(slots > 3) };
             for newest in (least..=(slots + 2).min(content.end.saturating_sub(1))).rev() {
-                if row.fill(content, content.end - newest, &content.anchors[..islands], spare + u64::from(slots > 3)) {
+                if row.fill(content, content.end - newest, &content.anchors[..islands], free) {
                     return row;
                 }
             }

@@ -1,5 +1,5 @@
 //! The `topic` view, which shows producers writing to logs and consumers reading from them. The `overview` view is the
-//! same picture with other [layers](layers::Layers).
+//! same picture with other layers.
 //!
 //! The focus selects a topic, a partition, a group or a client. The focus `T:whole` or `T-N:whole` draws the entire
 //! logs of topic T to scale.

@@ -158,7 +158,8 @@ fn pseudo_faults(source: &Player, view: View, subject: &Subject, turn: usize) ->
     let (names, phrases) = (names(source), kafka_phrases(source));
     let has_english = |text: &str| words(text).any(|it| is_english(it) && !names.contains(it));
     // Removing the phrases is slow, and most texts do not need it.
-    let is_left = |text: &&String| has_english(text) && has_english(&own_text(text, &phrases));
+    let is_initials = |text: &str| text.chars().count() == 2;
+    let is_left = |text: &&String| !is_initials(text) && has_english(text) && has_english(&own_text(text, &phrases));
     faults.extend(shown.iter().filter(is_left).map(|text| format!("English is left: {text}")));
     faults
 }

@@ -112,8 +112,10 @@ fn a_new_consumer_says_for_a_while_which_partition_it_has_taken() {
         let mut page = Page::example(DEFAULT.id);
         page.press(ADD_CONSUMER, size);
         page.wait(3);
-        let says = |page: &mut Page, words| page.player.svg(size, picture::Theme::Light).contains(words);
-        assert!(says(&mut page, ">Took orders-2 from A<"), "{size:?}");
+        let says = |page: &mut Page, words| {
+            page.picture(size).item("consumer:B").and_then(|item| item.label.as_ref()).unwrap().contains(words)
+        };
+        assert!(says(&mut page, "Took orders-2 from A"), "{size:?}");
         page.wait(6);
         assert!(!says(&mut page, "Took"), "{size:?}");
     }
@@ -134,8 +136,8 @@ fn buttons_and_stored_records_keep_to_their_rows_while_a_phone_refolds() {
         let frame = page.picture(size);
         for id in ["topic:payments/add-partition", ADD_CONSUMER] {
             let button = frame.controls.iter().find(|control| control.id == id).expect(id);
-            let heading = frame.item(id.split_once('/').unwrap().0).unwrap();
-            assert!((button.area.center().y - heading.bounds().center().y).abs() < 4.0, "{id}");
+            let owner = frame.item(id.split_once('/').unwrap().0).unwrap();
+            assert!((8.0..24.0).contains(&(button.area.center().y - owner.bounds().y)), "{id}");
         }
         for record in frame.items.iter().filter(|item| item.record.is_some() && item.opacity > 0.5) {
             let Some(lane) = record.parent.as_deref().and_then(|id| frame.item(id)) else { continue };

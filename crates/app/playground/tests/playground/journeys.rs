@@ -220,8 +220,9 @@ fn a_lane_keeps_the_followed_record_in_view_and_counts_the_later_ones() {
             let picture = page.picture(size);
             assert!(drawn(&picture, "t-0", 3).is_some(), "{view:?}");
             let shown = (0..50).filter(|offset| drawn(&picture, "t-0", *offset).is_some()).count() as u64;
-            let counted = |id: &str| picture.item(id).unwrap().omissions[0].count;
-            assert_eq!([counted("earlier:t-0"), counted("later:t-0")], [3, 47 - shown]);
+            let counted = |id: &str| Some(picture.item(id)?.omissions[0].count);
+            let later = counted("fold:t-0@4").or(counted("later:t-0"));
+            assert_eq!([counted("earlier:t-0"), later], [Some(3), Some(47 - shown)]);
             assert_eq!(picture::check::flaws(&picture, &[]), [], "{view:?}");
         }
     }

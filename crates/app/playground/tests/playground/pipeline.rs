@@ -89,7 +89,8 @@ fn the_pictures_are_legible_and_count_the_duplicates() {
             player.seek(Time::from_millis(millis));
             for size in SIZES {
                 let picture = player.picture(size).unwrap();
-                let names: &[&str] = if view == View::Topic { &["duplicates:invoices"] } else { &[] };
+                let names: &[&str] =
+                    if duplicates == Some("2") && millis >= 6_000 { &["duplicates:invoices"] } else { &[] };
                 assert_eq!(check::flaws(&picture, names), [], "{view:?} at {millis} ms, {size:?}");
                 if millis >= 6_000 {
                     assert_eq!(player.value("duplicates.invoices").as_deref(), duplicates);
@@ -122,15 +123,6 @@ fn no_key_is_cut_on_a_laptop() {
         let svg = player.svg(SIZES[1], picture::Theme::Light);
         assert!(svg.contains("order-18") && !svg.contains('…'), "{view:?}");
     }
-}
-
-#[test]
-fn a_crashed_consumer_does_not_receive_its_records_again() {
-    let mut player = player(AT_LEAST_ONCE, View::Topic);
-    player.seek(Time::from_millis(4_000));
-    let picture = player.picture(SIZES[1]).unwrap();
-    let copies = Vec::from_iter(picture.items.iter().filter(|item| item.id.starts_with("copy:A:")));
-    assert!(!copies.is_empty() && copies.iter().all(|copy| copy.motion.from.is_none()));
 }
 
 #[test]

@@ -199,10 +199,10 @@ fn lost_records_leave_a_mark_that_opens_each_of_them() {
                   7s broker-2 resume-fetching\n7s broker-3 resume-fetching";
     let mut page = Page::written(script, 30);
     for size in SIZES {
-        assert_eq!(page.picture(size).item("lost:orders-0").and_then(|item| item.label.as_deref()), Some("2 lost"));
+        assert_eq!(page.picture(size).item("lost:orders").and_then(|item| item.label.as_deref()), Some("2 lost"));
     }
     for offset in [1, 2, 1] {
-        let place = page.picture(SIZES[1]).item("lost:orders-0").unwrap().record.clone().unwrap();
+        let place = page.picture(SIZES[1]).item("lost:orders").unwrap().record.clone().unwrap();
         assert_eq!(place.offset, offset);
         page.player.perform(&Action::View(ViewChange::Follow(place))).unwrap();
         let card = slices::at_once(presentation::journey::Card::compute(&page.player).unwrap()).unwrap();

@@ -55,7 +55,7 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
     plan.clients().for_each(|placed| draw_dial(picture, plan, placed));
 }
 
-/// The wires to single lanes. On a rail, only those that stand out have one.
+/// The wires to single lanes. On a rail, only those that stand out are painted, and the others can still be selected.
 fn lane_wires(
     plan: &Plan<'_>,
     placed: &PlacedClient<'_>,
@@ -64,12 +64,17 @@ fn lane_wires(
     is_beside: bool,
     has_rail: bool,
 ) -> Vec<(Look, Item)> {
-    let own = connection.lanes.iter().filter(|(_, wire)| is_beside && (!has_rail || wire.look > Look::Resting));
     let draw = |(number, wire): &(u32, Wire)| {
-        let way = plan.way(placed, topic, Some(plan.lane((topic.place, *number))?), connection.is_writing);
+        let lane = plan.lane((topic.place, *number))?;
+        if has_rail && wire.look <= Look::Resting {
+            let branch = plan.branch(topic, lane, plan.bearing(placed, topic)).split_off(2);
+            let unpainted = wire::part(branch, wire.look, false).opacity(0.0);
+            return wire.item.click.is_some().then(|| (wire.look, wire.item.clone().with(unpainted)));
+        }
+        let way = plan.way(placed, topic, Some(lane), connection.is_writing);
         Some(drawn(wire, way, connection, connection.is_writing))
     };
-    own.filter_map(draw).collect()
+    connection.lanes.iter().filter(|_| is_beside).filter_map(draw).collect()
 }
 
 fn drawn(wire: &Wire, mut way: Vec<Point>, connection: &Connection, has_head: bool) -> (Look, Item) {

@@ -28,9 +28,9 @@ pub enum Density {
     Compact,
     /// One line for each client, and one for its buttons.
     Tight,
-    /// The same without the frames of groups.
+    /// The same without the frames of groups and the buttons of consumers.
     Bare,
-    /// The same without buttons.
+    /// The same without any buttons.
     Least,
 }
 
@@ -276,6 +276,8 @@ impl Form<'_> {
             Density::Roomy => 3,
             Density::Compact => 2,
             _ if self.world.needs_buttons => 2,
+            // A consumer's actions are in its menu too, and matter less than sending.
+            Density::Bare if !self.group.reads.is_empty() => 0,
             Density::Tight | Density::Bare => 1,
             Density::Least => 0,
         };

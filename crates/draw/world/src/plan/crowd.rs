@@ -211,11 +211,13 @@ impl<'a> Request<'a, '_> {
         crowd
     }
 
-    /// Places as many clients as fit in a height, but at least one.
+    /// Places as many clients as fit in a height, or in the height that one client takes with the note on the others.
     pub fn fold_to(&self, height: f32) -> Crowd<'a> {
         let ranked = self.ranked();
+        let least = self.place(&ranked[..ranked.len().min(1)]);
+        let limit = height.max(least.area.height);
         let mut crowds = (2..=ranked.len()).rev().map(|count| self.place(&ranked[..count]));
-        crowds.find(|crowd| crowd.area.height <= height).unwrap_or_else(|| self.place(&ranked[..ranked.len().min(1)]))
+        crowds.find(|crowd| crowd.area.height <= limit).unwrap_or(least)
     }
 }
 

@@ -35,6 +35,7 @@ const FOLDINGS: [(Density, bool, bool); 5] = [
 ];
 
 /// A layout with its sizes chosen, but without places.
+#[derive(Clone)]
 pub struct Draft<'a> {
     world: &'a World,
     size: Size,
@@ -82,6 +83,13 @@ impl<'a> Draft<'a> {
             }
         }
 
+        // Groups give up their frames to keep all members in sight, unless a frame has a button.
+        let has_additions = world.groups.iter().any(|group| group.addition.is_some());
+        if !has_additions && draft.fold(Density::Bare, &ladder) && draft.hidden_clients() == 0 {
+            let bare = draft.clone();
+            let is_tight_enough = draft.fold(Density::Tight, &ladder) && draft.hidden_clients() == 0;
+            return if is_tight_enough { draft } else { bare };
+        }
         for (density, keeps_footer, keeps_brokers) in FOLDINGS {
             draft.footer = if keeps_footer { draft.footer } else { 0.0 };
             draft.brokers = if keeps_brokers { draft.brokers } else { 0.0 };
@@ -248,6 +256,11 @@ impl<'a> Draft<'a> {
         self.bands_height(0.0) + self.brokers + self.footer + 2.0 * MARGIN
     }
 
+    fn hidden_clients(&self) -> usize {
+        let hidden = self.crowds.iter().flatten().flat_map(|crowd| &crowd.hidden);
+        hidden.filter(|(group, member)| self.world.groups[*group].members[*member].rank.is_some()).count()
+    }
+
     /// How many things that could be drawn are not.
     pub fn losses(&self) -> usize {
         let is_missed = |(topic, number): &LaneKey| {
@@ -255,12 +268,10 @@ impl<'a> Draft<'a> {
             !(is_empty && self.world.spares_empty_lanes && self.ranked.len() > LANES_ALWAYS_WANTED)
         };
         let lanes = self.ranked[self.shown.len()..].iter().filter(|key| is_missed(key));
-        let hidden = self.crowds.iter().flatten().flat_map(|crowd| &crowd.hidden);
-        let clients = hidden.filter(|(group, member)| self.world.groups[*group].members[*member].rank.is_some());
         let sections =
             usize::from(self.footer < self.world.footer) + usize::from(self.brokers == 0.0) * self.world.brokers.len();
         let overflow = if self.height() > self.size.height + 1.0 { OVERFLOW } else { 0 };
-        lanes.count() + clients.count() + sections + overflow
+        lanes.count() + self.hidden_clients() + sections + overflow
     }
 
     /// What to compare layouts by. Less is better.

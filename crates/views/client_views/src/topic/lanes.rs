@@ -163,8 +163,10 @@ fn fill<'a>(model: &Model<'a>, tenures: &Tenures<'_>, lane: &mut Lane, log: &Log
 
     // The record whose card is open stays in sight before those that a text points at, or that come after a bookmark.
     bookmarks::add(model, tenures, lane, log);
+    let followed = model.input.subject.followed_offset(&log.name);
+    lane.content.needs_first_anchor = followed.is_some();
     let anchors = &mut lane.content.anchors;
-    anchors.extend(model.input.subject.followed_offset(&log.name));
+    anchors.extend(followed);
     anchors.extend(records::named_offsets(model, log));
     anchors.extend(lane.marks.iter().map(|mark| mark.offset).chain(lane.limits.iter().map(|limit| limit.offset)));
     *anchors = names::distinct(anchors.iter().copied().filter(|offset| *offset < log.end));

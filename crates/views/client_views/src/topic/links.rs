@@ -65,5 +65,5 @@ fn wire(model: &Model<'_>, client: &NodeId, log: Option<&Log<'_>>, usual: Look) 
         None => tr!("Link between {client} and the brokers"),
     };
     label.extend(state.map(|state| tr!(", {detail}", detail = state)));
-    Wire { item: Item::new(id).label(label), look }
+    Wire { item: Item::new(id).label(label).selectable(), look }
 }

@@ -96,7 +96,10 @@ fn describe(
 
     let library = producer_status::library_name(&now.client);
     let sent = words::sent(now.sent_count);
-    let mut label = tr!("{label}: {first}, {second}", label = tr!("Producer {name}"), first = library, second = sent);
+    let mut label = match model.conceals(&id) {
+        true => tr!("{label}: {value}", label = tr!("Producer {name}"), value = sent),
+        false => tr!("{label}: {first}, {second}", label = tr!("Producer {name}"), first = library, second = sent),
+    };
     label.extend(client.status.iter().map(|status| tr!(", {detail}", detail = status.wordings[0])));
     client.item = offers.attach(client.item.label(label));
     client.is_selected = model.input.subject.selection.as_ref() == Some(&id);
