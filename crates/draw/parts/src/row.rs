@@ -141,7 +141,7 @@ impl Row {
     /// places.
     fn fill(&mut self, content: &Content, first: u64, anchors: &[u64], free: u64) -> bool {
         let mut islands = Vec::from_iter(anchors.iter().copied().filter(|offset| *offset < first));
-        islands.sort_unstable();
+        islands.sort_by_cached_key(|offset| *offset);
         islands.dedup();
 
         self.cells.clear();

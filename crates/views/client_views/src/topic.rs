@@ -36,6 +36,7 @@ mod milestones;
 mod model;
 mod moved;
 mod notes;
+mod on_demand;
 mod producer_status;
 mod producers;
 mod records;
@@ -130,7 +131,7 @@ fn describe(model: &Model<'_>, ids: &mut RecordIds) -> World {
     let topics = lanes::topics(model, &attention, &tenures);
     let mut groups = producers::groups(model, &attention, &topics, ids);
     groups.extend(consumers::groups(model, &attention, &topics, &tenures, ids));
-    groups.extend(blank::placeholders(model));
+    groups.extend(model.layers.on_demand.into_iter().flat_map(|code| (code.placeholders)(model)));
     World {
         tiles: records::tiles(model, &topics),
         topics,

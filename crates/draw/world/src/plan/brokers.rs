@@ -74,7 +74,7 @@ pub fn place(world: &World, area: Area) -> Strip<'_> {
         places.sort_by_cached_key(|place| world.brokers[*place].rank);
         let hidden = places.split_off(count - 1).into_iter().map(|place| &world.brokers[place]);
         strip.hidden = Some((hidden.collect(), line.column(count - 1, count, GAP)));
-        places.sort_unstable();
+        places.sort_by_cached_key(|place| *place as u64);
     }
     let cells = places.into_iter().enumerate();
     strip.brokers.extend(cells.map(|(index, place)| (&world.brokers[place], line.column(index, count, GAP))));

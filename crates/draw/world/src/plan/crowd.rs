@@ -79,7 +79,7 @@ impl<'a> Request<'a, '_> {
         };
         let rank = |(group, member): &ClientKey| self.world.groups[*group].members[*member].rank;
         let mut keys = Vec::from_iter(self.groups.iter().flat_map(members).filter(|key| rank(key).is_some()));
-        keys.sort_by_cached_key(rank);
+        keys.sort_by_cached_key(|key| rank(key).unwrap_or(u16::MAX));
         keys
     }
 

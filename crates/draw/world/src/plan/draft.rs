@@ -353,7 +353,7 @@ fn ranked_lanes(world: &World) -> Vec<LaneKey> {
     for (place, topic) in world.topics.iter().enumerate() {
         ranked.extend(topic.lanes.iter().filter_map(|lane| Some((lane.rank?, (place, lane.number)))));
     }
-    ranked.sort_unstable();
+    ranked.sort_by_cached_key(|(rank, _)| *rank);
     ranked.into_iter().map(|(_, key)| key).collect()
 }
 

@@ -60,7 +60,7 @@ impl Style {
 
         // Captions need large bookmarks. Offsets give way before the lowest tiles, unless they are asked for.
         if tiles.names_limits {
-            ladder.sort_by_cached_key(|style| !style.has_large_flags);
+            ladder.sort_by_cached_key(|style| u16::from(!style.has_large_flags));
         }
         let without_offsets = |height| Style { has_offsets: false, ..style((height, false)) };
         if tiles.offsets != Offsets::Always {

@@ -75,9 +75,10 @@ pub fn track_width(world: &World, style: Style, width: f32) -> f32 {
 
 impl<'a> Column<'a, '_> {
     fn lanes(&self, place: usize) -> Vec<&'a Lane> {
-        let mut numbers = Vec::from_iter(self.shown.iter().filter(|key| key.0 == place).map(|key| key.1));
-        numbers.sort_unstable();
-        numbers.into_iter().map(|number| &self.world.topics[place].lanes[number as usize]).collect()
+        let own = self.shown.iter().filter(|key| key.0 == place);
+        let mut lanes = Vec::from_iter(own.map(|key| &self.world.topics[place].lanes[key.1 as usize]));
+        lanes.sort_by_cached_key(|lane| u64::from(lane.number));
+        lanes
     }
 
     fn header(&self, topic: &Topic) -> f32 {

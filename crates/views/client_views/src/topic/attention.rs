@@ -123,7 +123,7 @@ pub fn ranks(priorities: &[Priority], count_max: usize) -> Vec<Rank> {
     };
     let mut ranks = Vec::from_iter(priorities.iter().map(rank));
     let mut places = Vec::from_iter((0..ranks.len()).filter(|place| ranks[*place].is_some()));
-    places.sort_by_cached_key(|place| ranks[*place]);
+    places.sort_by_cached_key(|place| ranks[*place].unwrap_or(u16::MAX));
     places.into_iter().skip(count_max).for_each(|place| ranks[place] = None);
     ranks
 }

@@ -140,7 +140,7 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
     let topics = topics_in_view(trace.scenario, trace.last, trace.subject, layers, trace.touched);
     let mut seen = Seen::default();
     for event in trace.events {
-        if layers.dial && matches!(event.kind, EventKind::RecordPartitioned { .. }) {
+        if layers.on_demand.is_some() && matches!(event.kind, EventKind::RecordPartitioned { .. }) {
             *seen.sends.entry(second_of(event)).or_default() += 1;
         }
         if let EventKind::BatchAppended { batch, .. } = &event.kind {

@@ -72,7 +72,7 @@ fn describe(input: &Input<'_>, layers: Layers, topics: &[Topic<'_>], broker: &Br
     let id = ItemId::Broker(broker.id).to_string();
     let trouble = trouble(input, broker);
     let (tags, led, followed) = replicas(input, layers, topics, broker.id);
-    let coordinated = if layers.brokers { coordinated(input, broker.id) } else { None };
+    let coordinated = layers.on_demand.and_then(|code| (code.coordinated)(input, broker.id));
     let leads_selection = topics.iter().any(|topic| {
         let mut partitions = topic.now.iter().flat_map(|now| &now.partitions);
         input.subject.selection.is_some()
@@ -220,7 +220,7 @@ fn role_on_path(input: &Input<'_>, topics: &[Topic<'_>], broker: u32) -> Option<
 }
 
 /// Says what a broker coordinates.
-fn coordinated(input: &Input<'_>, broker: u32) -> Option<Status> {
+pub fn coordinated(input: &Input<'_>, broker: u32) -> Option<Status> {
     let snapshot = input.run().snapshot;
     let groups = snapshot.groups.iter().filter(|group| group.coordinator == Some(broker));
     let groups = Vec::from_iter(groups.map(|group| input.subject.label(&group.group)));

@@ -158,7 +158,7 @@ fn fill<'a>(model: &Model<'a>, tenures: &Tenures<'_>, lane: &mut Lane, log: &Log
     let stored = model.run.last.partition(log.topic, log.number).into_iter().flat_map(|last| &last.records);
     let is_marker = |entry: &&LogRecord| entry.origin.is_some_and(|origin| origin.marker.is_some());
     lane.content.markers = stored.chain(log.records).filter(is_marker).map(|entry| entry.offset).collect();
-    lane.content.markers.sort_unstable();
+    lane.content.markers.sort_by_cached_key(|offset| *offset);
     lane.content.markers.dedup();
 
     // The record whose card is open stays in sight before those that a text points at, or that come after a bookmark.

@@ -2,6 +2,8 @@
 
 use viewkit::Subject;
 
+use super::on_demand::{self, OnDemand};
+
 pub const VALUES: &str = "values";
 pub const BACKLOG: &str = "backlog";
 pub const POSITIONS: &str = "positions";
@@ -14,11 +16,11 @@ pub const LAST_READ: &str = "last-read";
 pub struct Layers {
     /// Shows every topic and client, whatever the focus is.
     pub all_topics: bool,
-    /// Shows the brokers even while nothing is about them, and says what they coordinate.
+    /// Shows the brokers even while nothing is about them.
     pub brokers: bool,
     /// Shows the follower replicas on each broker.
     pub followers: bool,
-    /// Gives each producer its library menu and the buttons for its transactions. Other actions are in the cards.
+    /// Only producers have buttons. The other actions are in the cards.
     pub producer_controls: bool,
     /// Keeps the offsets above the records however low the lanes are.
     pub offsets: bool,
@@ -36,11 +38,11 @@ pub struct Layers {
     pub values: bool,
     /// Shows the records that the members of a group have read last.
     pub last_read: bool,
-    /// Shows the hash dial that picks a record's partition.
-    pub dial: bool,
+    /// Adds the hash dials, the coordinators and the rest of what only the overview has.
+    pub on_demand: Option<&'static OnDemand>,
     /// Shows the key's bytes and the number that they hash to.
     pub hash_steps: bool,
-    /// Shows the last stable offset, and how markers travel.
+    /// Shows the last stable offset.
     pub transactions: bool,
     /// Marks the keys that are stored in more than one partition.
     pub split_keys: bool,
@@ -82,7 +84,7 @@ impl Layers {
             handovers: true,
             values: shows(VALUES),
             last_read: shows(LAST_READ),
-            dial: true,
+            on_demand: Some(&on_demand::OVERVIEW),
             hash_steps: shows(HASH_STEPS),
             transactions: true,
             split_keys: true,

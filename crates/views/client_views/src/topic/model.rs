@@ -14,7 +14,7 @@ use moves::actions::removal::{is_removed_consumer, is_removed_producer};
 use parts::Face;
 use picture::ItemId;
 use viewkit::logs::{self, Bundle, Log, Topic};
-use viewkit::moved::{self, MovedKeys, Owners};
+use viewkit::moved::{MovedKeys, Owners};
 use viewkit::split_keys::SplitKeys;
 use viewkit::terms::Term;
 use viewkit::{Find, Input, Run, Wait, events};
@@ -201,7 +201,7 @@ impl<'a> Model<'a> {
             layers,
             split_keys: run.split_keys(),
             moved,
-            owners: if layers.all_topics { moved::owners(input) } else { Owners::default() },
+            owners: layers.on_demand.map(|code| (code.former_owners)(input)).unwrap_or_default(),
             followed: if layers.all_topics { None } else { followed() },
             spans: Vec::new(),
             emptied: Vec::new(),

@@ -59,8 +59,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
             logs::keep_name(picture, &format!("deleted:{}", log.name), lane.row.place(0), Tone::Dim);
         }
     }
-    if model.layers.transactions {
-        model.run.snapshot.transactions.iter().for_each(|known| draw_request(picture, model, plan, known));
+    if let Some(code) = model.layers.on_demand {
+        (code.draw_requests)(picture, model, plan);
     }
 
     // A text can point at these even while nothing has that name.
@@ -133,6 +133,10 @@ pub fn ending(known: &TransactionSnapshot) -> Option<(&'static str, ClientState)
         _ => None,
     };
     of_state(known.state).or_else(|| of_state(known.pending_state?))
+}
+
+pub fn draw_requests(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
+    model.run.snapshot.transactions.iter().for_each(|known| draw_request(picture, model, plan, known));
 }
 
 /// Draws the request that has reached a coordinator. After a timeout or fencing there is none.

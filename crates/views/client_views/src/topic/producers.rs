@@ -21,7 +21,7 @@ use super::attention::{self, Attention};
 use super::client_topics::writes;
 use super::model::{Model, Producer};
 use super::producer_status::{self, family, has_ended, is_running};
-use super::{follow, hashing, links, records, waits, words};
+use super::{follow, links, records, waits, words};
 
 /// The most producers in one picture.
 const PRODUCERS_MAX: usize = 16;
@@ -86,12 +86,12 @@ fn describe(
 
     let send = model.followed.as_ref().and_then(|followed| follow::next_record(followed, model, now));
     let offers = producer_status::offers(&model.input, producer.name, send);
-    let entries = library_entries(model, producer.name);
+    let has_menu = model.layers.producer_controls && model.may_command();
     let has_other_library = model.producers.iter().filter_map(|other| other.now).any(|other| &*other.client != "java");
-    client.status = producer_status::line(model, now, has_other_library && entries.is_empty());
-    client.buttons = match model.layers.producer_controls {
-        true => full_controls(model, (&id, name), now, &offers, entries),
-        false => buttons(model, (&id, name), &offers),
+    client.status = producer_status::line(model, now, has_other_library && !has_menu);
+    client.buttons = match model.layers.on_demand {
+        Some(code) => (code.producer_controls)(model, (&id, name), now, &offers),
+        None => buttons(model, (&id, name), &offers),
     };
 
     let library = producer_status::library_name(&now.client);
@@ -112,7 +112,7 @@ fn describe(
         _ => State::Running,
     });
     producer.wait.iter().for_each(|wait| waits::attach(&model.input, wait, &mut client));
-    client.dial = model.layers.dial.then(|| hashing::dial(model, producer.name));
+    client.dial = model.layers.on_demand.map(|code| (code.dial)(model, producer.name));
     add_traffic(model, producer, &mut client, topics, ids);
     client
 }
@@ -191,7 +191,7 @@ fn sending(model: &Model<'_>, producer: &str, ids: &mut RecordIds) -> Option<Sen
     let mut waiting = Vec::from_iter(
         bundles.flat_map(|bundle| bundle.records.iter().take(HIDDEN_MAX + 1)).map(|(record, _)| *record),
     );
-    waiting.sort_by_cached_key(|record| std::cmp::Reverse(record.id));
+    waiting.sort_by_cached_key(|record| u64::MAX - record.id.number);
     waiting.truncate(HIDDEN_MAX + 1);
 
     // A paused picture hides a record that was sent at this exact moment, as often happens with a fixed rate.
@@ -211,7 +211,7 @@ fn sending(model: &Model<'_>, producer: &str, ids: &mut RecordIds) -> Option<Sen
 
 /// The entries of the menu that selects a producer's client library.
 fn library_entries(model: &Model<'_>, producer: &str) -> Vec<Segment> {
-    if !model.layers.producer_controls || !model.may_command() {
+    if !model.may_command() {
         return Vec::new();
     }
     let mut entries = libraries::producer_entries(model.run.state(), producer);
@@ -246,12 +246,11 @@ fn library_menu(
 }
 
 /// Send, the buttons that end a transaction, and the library menu.
-fn full_controls(
+pub fn full_controls(
     model: &Model<'_>,
     (id, name): (&str, &str),
     now: &ProducerSnapshot,
     offers: &Offers,
-    entries: Vec<Segment>,
 ) -> Vec<Control> {
     let button = |verbs: &[Verb]| offers.button(id, name, verbs).filter(|_| model.may_command());
 
@@ -268,7 +267,7 @@ fn full_controls(
         let is_transactional = model.may_command() && now.transactional_id.is_some();
         button(&[verb]).or_else(|| if is_transactional { disabled() } else { None })
     };
-    let menu = library_menu(model, (id, name), now, entries);
+    let menu = library_menu(model, (id, name), now, library_entries(model, &now.name));
     [main, ending(Verb::Commit), ending(Verb::Abort), menu].into_iter().flatten().collect()
 }
 
