@@ -61,8 +61,8 @@ for (const [name, options, way] of WAYS) {
       await act("consumer:consumer-1", "KIP-848");
       await act("topic:orders", "Add a consumer");
       await shows("consumer:consumer-3", /of group billing/);
-      await act("consumer:consumer-2", "Crash");
-      await shows("consumer:consumer-2", /Crashed/);
+      await act("consumer:consumer-3", "Crash");
+      await shows("consumer:consumer-3", /Crashed/);
       await act("partition:orders-0", "Add a partition");
       await shows("topic:orders", /5 partitions/);
       await act("broker:1", "Kill");

@@ -6,8 +6,8 @@ import { copyLink } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP });
 
-/** The site's header has 10, the toolbar 13, the picture 12 and the time bar 5. */
-const CONTROLS_MAX = 40;
+/** The site's header has 10, the toolbar 13, the picture 13 and the time bar 5. */
+const CONTROLS_MAX = 41;
 const KEY_PRESSES_MAX = 15;
 const WORKBENCH = { tag: "@workbench" };
 

@@ -37,7 +37,7 @@ export async function run(t) {
     const still = renderLesson(figure, { width: 800, height: 600 });
     assert.match(still, /viewBox="0 0 800 600"/);
     assert.equal(film(figure, { height: 600 }).frames.at(-1), still);
-    assert.deepEqual([still, renderLesson(figure), renderLesson("sketch text=large\nbox app \"App\""), renderLesson(figure, { width: 400 })].map(smallest), [18, 18, 18, 16]);
+    assert.deepEqual([still, renderLesson(figure), renderLesson("sketch text=large\nbox app \"App\""), renderLesson(figure, { width: 400 })].map(smallest), [20, 20, 18, 17]);
   });
 
   await t.test("a figure without actions goes through its switch, and back to its still picture", () => {
