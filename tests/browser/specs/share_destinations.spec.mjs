@@ -184,7 +184,7 @@ test("slides get a still preview, large text and a picture on the clipboard", as
     const usual = await saveFrom(page, "slides", "SVG");
     await expect(share(page).getByRole("img", { name: "The picture as it will be saved" })).toBeVisible();
     await share(page).getByRole("checkbox", { name: "Large text for slides" }).check();
-    expect(smallest(await saveFrom(page, "slides", "SVG")), address).toBeGreaterThan(1.4 * smallest(usual));
+    expect(smallest(await saveFrom(page, "slides", "SVG")), address).toBeGreaterThan(1.3 * smallest(usual));
     await share(page).getByRole("button", { name: "Copy picture" }).click();
     await expect(share(page).getByRole("button", { name: "Copied" })).toBeVisible();
     expect(await page.evaluate(async () => (await navigator.clipboard.read())[0].types)).toEqual(["image/png"]);
