@@ -209,7 +209,7 @@ impl DowntimeTracker {
         for (_, group) in &mut self.groups {
             let with_owner = group.owners.iter().filter_map(|(partition, owner)| Some((partition, owner.as_ref()?)));
             let with_owner = with_owner.map(|(partition, owner)| (partition.clone(), Rc::clone(owner)));
-            group.before = BTreeMap::from_iter(with_owner);
+            group.before = ordering::map(with_owner);
             (group.spans.since_restart, group.spans.since_change) = (Origin::at(now), Origin::at(now));
             group.stopped.clear();
             group.given = 0;

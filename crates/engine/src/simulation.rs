@@ -22,7 +22,6 @@ mod shares;
 mod timers;
 pub(crate) mod workloads;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use broker::{Broker, Preloads};
@@ -478,7 +477,7 @@ fn preloads(plan: &Plan) -> Preloads {
         let partition = TopicPartition { topic: Rc::clone(topic), partition: preload.partition };
         (partition, (batches(preload, &mut number), preload.segments.clone()))
     };
-    BTreeMap::from_iter(plan.cluster.preloads.iter().map(filled))
+    ordering::map(plan.cluster.preloads.iter().map(filled))
 }
 
 /// The producer that sends or receives a message, if any.

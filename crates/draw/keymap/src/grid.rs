@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use ordering::Order;
 use picture::font::{self, Face};
 use picture::{Area, Point, marks, point};
 
@@ -201,7 +202,7 @@ impl Grid {
             }
             widths.push(next);
         }
-        widths.sort_by_key(|(key, _)| *key);
+        widths.order_by_key(|(key, _)| *key);
         self.spread(&widths, room, gap);
     }
 

@@ -1,5 +1,6 @@
 //! Finds client libraries in the catalogue by language or name.
 
+use ordering::Order;
 use partitioner::Client;
 
 /// The libraries that most people look for, which are listed first.
@@ -60,7 +61,7 @@ pub fn search(query: &str) -> Vec<Match> {
             found.push(((!is_exact, rank(client, name)), Match { id: client.id, name: name.to_owned(), language }));
         }
     }
-    found.sort_by_key(|(rank, _)| *rank);
+    found.order_by_key(|(rank, _)| *rank);
     found.into_iter().map(|(_, found)| found).collect()
 }
 

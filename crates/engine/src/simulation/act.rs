@@ -1,6 +1,5 @@
 //! Applies commands to their nodes. `resolve.rs` validates them, and the timeline records when they were given.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use clients::consumer::Consumer;
@@ -230,7 +229,7 @@ impl Simulation {
         for producer in &mut self.producers {
             let node = producer.node();
             let is_cut = |id: &u32| self.runtime.links.is_cut(&node, &NodeId::Broker { id: *id });
-            producer.set_unreachable(BTreeSet::from_iter(self.runtime.brokers.iter().copied().filter(is_cut)));
+            producer.set_unreachable(ordering::set(self.runtime.brokers.iter().copied().filter(is_cut)));
         }
         self.report_refusing_brokers();
     }

@@ -8,7 +8,6 @@
 //! session. An image that arrives meanwhile still shows the old process as a leader, and applying it would let two
 //! logs of one epoch differ.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use broker::Broker;
@@ -249,7 +248,7 @@ impl Simulation {
     pub(super) fn report_refusing_brokers(&mut self) {
         let brokers = self.brokers.iter().zip(&self.processes);
         let down = brokers.filter(|(_, process)| process.state == BrokerState::Stopped || !process.is_registered);
-        let refusing = BTreeSet::from_iter(down.map(|(broker, _)| broker.id()));
+        let refusing = ordering::set(down.map(|(broker, _)| broker.id()));
         self.producers.iter_mut().for_each(|producer| producer.set_refusing(refusing.clone()));
     }
 

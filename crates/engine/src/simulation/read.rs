@@ -2,13 +2,13 @@
 //!
 //! Reading changes nothing and takes no simulated time. Single logs are read in `lookup.rs`.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use broker::{Broker, Replica, snapshots};
 use clients::consumer::Consumer;
 use clients::producer::Producer;
 use litemap::LiteMap;
+use ordering::Order;
 use protocol::ids::{Name, Target, TopicPartition};
 use protocol::limits::{FOLLOWER_RECORDS_MAX, SNAPSHOT_RECORDS_MAX};
 use protocol::message::{MessageDetails, PartitionImage, TopicImage};
@@ -37,7 +37,7 @@ impl Simulation {
         let records_max = records_max.min(SNAPSHOT_RECORDS_MAX);
         let image = self.controller.image();
         let mut topics: Vec<_> = image.topics.iter().collect();
-        topics.sort_by_cached_key(|(_, topic)| topic.number);
+        topics.order_by_key(|(_, topic)| topic.number);
         let link = |(from, to, link): (&protocol::ids::NodeId, &protocol::ids::NodeId, _)| LinkSnapshot {
             from: from.clone(),
             to: to.clone(),
@@ -236,7 +236,7 @@ fn shown(producer: &Producer, now: Time) -> ProducerSnapshot {
         producer_epoch: producer.identity().map(|identity| identity.epoch),
         configs: producer.plan.configs.clone(),
         pipeline: producer.plan.pipeline.clone(),
-        metadata: BTreeMap::from_iter(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
+        metadata: ordering::map(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
         metadata_refreshed: producer.sender.client.metadata.refreshed,
         metadata_due: producer.sender.client.metadata.due_by_age,
         last: producer.appender.partitioner.last.clone(),

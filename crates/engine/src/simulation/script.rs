@@ -3,6 +3,7 @@
 //! A command may have a position, which is the number of event queue entries with the same timestamp that run before
 //! it.
 
+use ordering::Order;
 use protocol::ids::Target;
 use protocol::scenario::Scripted;
 use protocol::time::Time;
@@ -30,7 +31,7 @@ impl Positioned {
                 None => queue.push(time, Target::Admin, Body::Timer(Timer::Scripted { index })),
             }
         }
-        waiting.sort_by(|one, other| other.cmp(one));
+        waiting.order_by(|one, other| other.cmp(one));
         Positioned { waiting, ..Positioned::default() }
     }
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::event::{Api, MessageView};
 use protocol::group::{GroupState, GroupType};
 use protocol::ids::{Name, NodeId};
@@ -70,7 +71,7 @@ impl Simulation {
 
         let Timers(mut timers) = timers;
         timers.retain(|timer| timer.until >= self.now());
-        timers.sort_by_cached_key(|timer| timer.until);
+        timers.order_by_key(|timer| timer.until);
         timers
     }
 

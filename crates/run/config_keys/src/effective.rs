@@ -1,7 +1,5 @@
 //! Resolves the effective config values of clients and brokers, including defaults.
 
-use std::collections::BTreeMap;
-
 use engine::Scenario;
 use engine::client::configs::broker_definitions;
 use engine::client::libraries::Library;
@@ -42,7 +40,7 @@ impl Configured for ProducerSpec {
 
 impl Configured for ProducerSnapshot {
     fn effective(&self, key: Key) -> Option<String> {
-        let given = BTreeMap::from_iter(self.configs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
+        let given = ordering::map(self.configs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
         Library::of(&self.client).producer_value(&given, key.name())
     }
 }

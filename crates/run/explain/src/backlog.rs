@@ -6,6 +6,7 @@ use audit::{Processed, Span};
 use engine::event::{Name, TopicPartition};
 use engine::share::RecordState;
 use engine::snapshot::{ConsumerSnapshot, ConsumerState, SharePartitionSnapshot};
+use ordering::Order;
 
 use crate::logs::records_between;
 use crate::run::RunFacts;
@@ -64,7 +65,7 @@ impl<'a> RunFacts<'a> {
         }
         let mut owners = members.to_vec();
         owners.retain(|member| self.keeps_positions(member));
-        owners.sort_by_cached_key(|member| usize::from(member.state == ConsumerState::Running));
+        owners.order_by_key(|member| usize::from(member.state == ConsumerState::Running));
         for owner in owners {
             let known = owner.positions.iter().filter(|own| own.is_known);
             starts.extend(known.map(|own| ((&*own.topic, own.partition), (own.position, Some(owner)))));

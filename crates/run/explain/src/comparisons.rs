@@ -1,8 +1,6 @@
 //! Counts what is placed differently in another run. Nothing moves in Kafka itself, so every wording says that this
 //! is another run.
 
-use std::collections::BTreeSet;
-
 use analysis::{Change, Other, Scene};
 use config_keys::names::GROUP_ID;
 use engine::{Duration, Scenario};
@@ -83,7 +81,7 @@ pub(crate) fn keys(scene: &Scene<'_>) -> Option<Explanation> {
         titled(scene, Kind::KeysMoved, keys.moved_count, wordings)
     } else {
         // Only the topics in which a key has moved are counted.
-        let topics = BTreeSet::from_iter(keys.moved.iter().map(|moved| &*moved.topic));
+        let topics = ordering::set(keys.moved.iter().map(|moved| &*moved.topic));
         let topics = messages::list_at_most(topics, NAMED_MAX);
         // Translators: The result is a text such as "4 of 6 keys go to another partition".
         let named = wordings.map(|result| tr!("{result} in {topics}"));

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use engine::timeline::TimedCommand;
 use engine::{Duration, Time};
+use ordering::Order;
 
 use crate::explanation::{Color, Explanation};
 use crate::kind::{Kind, Source};
@@ -106,7 +107,7 @@ pub(crate) fn rank(found: Vec<Explanation>, run: &RunFacts<'_>) -> Vec<Explanati
         }
     }
     let has_answer = list.iter().any(|own| own.source == Source::Asked);
-    list.sort_by_cached_key(|own| (rank_of(own, run, has_answer), own.source, own.kind == Kind::Healthy));
+    list.order_by_key(|own| (rank_of(own, run, has_answer), own.source, own.kind == Kind::Healthy));
 
     // A comparison is the news of a switch, unless there is a problem. One that found no difference hides no success.
     if let Some(place) = list.iter().position(|own| own.source == Source::Comparison) {

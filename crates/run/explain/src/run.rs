@@ -10,6 +10,7 @@ use engine::scenario::ConsumerSpec;
 use engine::snapshot::{BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot};
 use engine::{Command, Duration, Event, EventKind, KafkaError, Moment, NodeId, Snapshot, Time, Timeline};
 use messages::{tr, trn};
+use ordering::Order;
 use run_stats::{Past, RunStats};
 
 use crate::scope::Scope;
@@ -198,7 +199,7 @@ impl<'a> RunFacts<'a> {
 
     pub fn labels(&self, names: &[&Name]) -> String {
         let mut labels: Vec<&str> = names.iter().map(|name| self.label(name)).collect();
-        labels.sort();
+        labels.order();
         messages::list_at_most(labels, NAMED_MAX)
     }
 

@@ -7,6 +7,7 @@ use engine::simulation::evidence::Evidence;
 use engine::timeline::Stretch;
 use engine::transaction::MarkerKind;
 use engine::{Simulation, Time, Timeline};
+use ordering::Order;
 use run_stats::RunStats;
 
 use crate::entry::Entry;
@@ -104,7 +105,7 @@ impl Follower {
         steps.extend(self.transaction.steps(target, presence));
         steps.extend(self.readers.steps);
         steps.extend(unread);
-        steps.sort_by_key(|step| (step.moment.is_none(), step.moment));
+        steps.order_by_key(|step| (step.moment.is_none(), step.moment));
         Journey { record: target.record.clone(), marker: target.marker(), steps, decided }
     }
 }

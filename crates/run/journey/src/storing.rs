@@ -11,6 +11,7 @@ use engine::transaction::TransactionEvent;
 use engine::{Command, EventKind, Moment};
 use explain::RunEntity;
 use messages::{tr, trn};
+use ordering::Order;
 
 use crate::entry::Entry;
 use crate::step::{Kind, Step};
@@ -126,7 +127,7 @@ impl Storing {
         let snapshot = entry.snapshot();
         let state = snapshot.partition(&target.partition.topic, target.partition.partition);
         let mut followers = Vec::from_iter(state.iter().flat_map(|state| &state.replicas).filter(|id| **id != broker));
-        followers.sort();
+        followers.order();
 
         let (title, detail) = match self.writes.iter().find(|write| write.presence != Presence::Lost) {
             Some(first) => (

@@ -217,7 +217,7 @@ impl Member {
 
     /// The topics of the target assignment.
     pub fn target_topics(&self) -> BTreeSet<Name> {
-        BTreeSet::from_iter(self.target.partitions.iter().map(|partition| partition.topic.clone()))
+        ordering::set(self.target.partitions.iter().map(|partition| partition.topic.clone()))
     }
 
     /// `subscribe`: the next poll joins, or the next heartbeat sends the change. Also used for the topics that match a

@@ -234,7 +234,7 @@ impl Metadata {
                 topics.insert(Rc::clone(topic), known);
             }
         }
-        self.missing = BTreeSet::from_iter(self.wanted.keys().filter(|topic| !topics.contains_key(topic)).cloned());
+        self.missing = ordering::set(self.wanted.keys().filter(|topic| !topics.contains_key(topic)).cloned());
         // `equivalentResponseCount`: responses without changes increase the backoff.
         let is_new = topics != self.topics || pending.reason == RefreshReason::Age;
         if topics != self.topics {

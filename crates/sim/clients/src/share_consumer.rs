@@ -258,7 +258,7 @@ impl ShareConsumer {
         let late = self.sessions.iter().filter(|(_, session)| session.due().is_some_and(|due| due <= now));
         let sessions: Vec<u32> = late.map(|(broker, _)| *broker).collect();
         let lost = [metadata, heartbeat, self.coordinator.late(now)].into_iter().flatten().chain(sessions);
-        for broker in BTreeSet::from_iter(lost) {
+        for broker in ordering::set(lost) {
             self.lose_connection(broker, outbox);
         }
     }

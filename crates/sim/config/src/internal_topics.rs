@@ -1,7 +1,5 @@
 //! The partitions, replicas and configs of Kafka's internal topics.
 
-use std::collections::BTreeMap;
-
 use protocol::ids::Name;
 use protocol::message::NewTopic;
 use protocol::scenario::{Brokers, Cluster};
@@ -53,9 +51,7 @@ pub fn internal_topic(topic: &str, view: &ConfigView) -> NewTopic {
         replication_factor: number(factor),
         assignment: None,
         topic_id: None,
-        configs: BTreeMap::from_iter(
-            internal_configs(topic, view).into_iter().map(|(name, value)| (name.into(), value)),
-        ),
+        configs: ordering::map(internal_configs(topic, view).into_iter().map(|(name, value)| (name.into(), value))),
     }
 }
 

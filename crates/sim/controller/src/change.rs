@@ -3,6 +3,7 @@
 //! Follows `PartitionChangeBuilder` and `PartitionReassignmentReplicas` of Kafka 4.3.1. The computation is pure: it
 //! reads no cluster state and emits no events.
 
+use ordering::Order;
 use protocol::message::PartitionImage;
 
 /// The leader election strategy.
@@ -141,7 +142,7 @@ impl<'a> Change<'a> {
         }
         self.elr.extend(&self.partition.isr);
         self.elr.retain(|replica| !self.isr.contains(replica) && self.unclean_shutdown != Some(*replica));
-        self.elr.sort();
+        self.elr.order();
         self.elr.dedup();
     }
 

@@ -5,6 +5,7 @@
 //! It draws from the random source of Kafka's own tests, so published placements can be reproduced.
 
 use litemap::LiteMap;
+use ordering::Order;
 use runtime::rng::JavaRandom;
 
 /// A broker that may hold replicas. Fenced ones get replicas only when no other is left in their rack.
@@ -54,7 +55,7 @@ impl RackBrokers {
     }
 
     fn begin(&mut self, random: &mut JavaRandom) {
-        self.brokers.sort();
+        self.brokers.order();
         if !self.brokers.is_empty() {
             self.offset = random.next_int(self.brokers.len() as u32);
         }
@@ -180,7 +181,7 @@ fn java_map_order(names: &[Option<String>]) -> Vec<Option<String>> {
         (hash ^ (hash >> 16)) & (capacity as u32 - 1)
     };
     let mut order = names.to_vec();
-    order.sort_by_cached_key(bucket);
+    order.order_by_key(bucket);
     order
 }
 

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use ordering::Order;
+
 use crate::batch::{Batch, Control};
 use crate::transaction::MarkerKind;
 
@@ -18,7 +20,7 @@ impl AbortedFilter {
     /// From the producer ids and first offsets that a fetch response lists as aborted.
     pub fn new(aborted: &[(u64, u64)]) -> AbortedFilter {
         let mut ahead = aborted.to_vec();
-        ahead.sort_by_cached_key(|(_, first)| std::cmp::Reverse(*first));
+        ahead.order_by_key(|(_, first)| std::cmp::Reverse(*first));
         AbortedFilter { ahead, ids: BTreeSet::new() }
     }
 

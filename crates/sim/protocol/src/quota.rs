@@ -19,6 +19,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use ordering::Order;
+
 use crate::command::Command;
 use crate::decimal::Decimal;
 
@@ -71,7 +73,7 @@ impl Entity {
     /// combined or a name is empty.
     pub fn new(parts: impl IntoIterator<Item = (EntityType, Option<String>)>) -> Option<Entity> {
         let mut parts: Vec<_> = parts.into_iter().collect();
-        parts.sort_by_cached_key(|(kind, _)| *kind);
+        parts.order_by_key(|(kind, _)| *kind);
         let is_combination = matches!(parts[..], [_] | [(EntityType::User, _), (EntityType::Client, _)]);
         (is_combination && parts.iter().all(|(_, name)| name.as_deref() != Some(""))).then_some(Entity(parts))
     }
@@ -111,7 +113,7 @@ impl Entity {
         Command::AlterConfigs {
             topic: None,
             broker: None,
-            set: BTreeMap::from_iter(set.iter().map(|(quota, value)| (self.key(quota), value.clone()))),
+            set: ordering::map(set.iter().map(|(quota, value)| (self.key(quota), value.clone()))),
             delete: delete.iter().map(|quota| self.key(quota)).collect(),
         }
     }

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use litemap::LiteMap;
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, MessageView};
 use protocol::heap;
@@ -148,7 +149,7 @@ impl ConsumerFetches {
             .map(|(_, value)| value)
             .filter(|it| it.may_find(partitions, replicas, cx))
             .collect();
-        ready.sort_by_cached_key(|reader| reader.request);
+        ready.order_by_key(|reader| reader.request);
         ready.into_iter().for_each(|reader| reader.try_complete(replicas, uplink, cx, outbox));
     }
 }

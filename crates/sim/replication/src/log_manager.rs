@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use config::plan::ClusterPlan;
+use ordering::Order;
 use protocol::batch::Batch;
 use protocol::event::EventKind;
 use protocol::ids::TopicPartition;
@@ -189,7 +190,7 @@ impl LogManager {
         let keys = replicas.keys();
         let mut due: Vec<_> =
             keys.into_iter().filter_map(|partition| Some((dirty_share(&partition)?, partition))).collect();
-        due.sort_by(|(one, _), (other, _)| other.cmp(one));
+        due.order_by(|(one, _), (other, _)| other.cmp(one));
         for (_, partition) in due {
             clean(&partition, false, replicas, cx, outbox);
         }

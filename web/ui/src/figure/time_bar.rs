@@ -1,6 +1,5 @@
 //! The bar under a figure: play, key moments, the track, the simulated time and the speed.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use engine::Time;
@@ -179,7 +178,7 @@ fn branch_button(session: &Session, id: u64, time: Time) -> Html {
 
 fn speed_picker(session: &Session, speed: u32) -> Html {
     // The attribute `speed` may name one that is not on offer.
-    let speeds = BTreeSet::from_iter(SPEEDS.into_iter().chain([speed]));
+    let speeds = ordering::set(SPEEDS.into_iter().chain([speed]));
     let choices: Rc<[Choice]> = speeds.iter().map(|speed| Choice::new(speed.to_string(), speed_name(*speed))).collect();
     let session = session.clone();
     let onselect = Callback::from(move |value: AttrValue| {

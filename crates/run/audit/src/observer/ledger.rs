@@ -2,6 +2,7 @@
 
 use engine::Time;
 use engine::event::{Name, TopicPartition};
+use ordering::Order;
 
 use crate::collections::{Ranges, Span, length};
 use crate::reader::{Reader, Resumption};
@@ -99,7 +100,7 @@ impl Audit {
             }
         }
         ledger.extend(rest.into_iter().map(|span| (span, Processed::NotYet)));
-        ledger.sort_by_cached_key(|(span, _)| span.0);
+        ledger.order_by_key(|(span, _)| span.0);
         ledger
     }
 }

@@ -6,6 +6,7 @@ use engine::Command;
 use engine::event::TopicPartition;
 use engine::scenario::Workload;
 use messages::tr;
+use ordering::Order;
 use partitioner::encoding::Encoding;
 
 use super::keys::split_headline;
@@ -72,7 +73,7 @@ fn sent_keys<'a>(run: &RunFacts<'a>) -> Vec<Sent<'a>> {
         };
         sent.extend(texts.into_iter().map(|key| Sent { topic, key, encoding }));
     }
-    sent.sort();
+    sent.order();
     sent.dedup();
     sent
 }

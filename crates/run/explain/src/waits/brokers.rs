@@ -9,6 +9,7 @@ use engine::event::TopicPartition;
 use engine::snapshot::{Owner, PartitionSnapshot, TimerKind};
 use engine::{Event, EventKind, NodeId};
 use messages::{tr, trn};
+use ordering::Order;
 
 use crate::explanation::{Color, Explanation, RunEntity, joined};
 use crate::kind::Kind;
@@ -32,7 +33,7 @@ impl<'a> Troubled<'a> {
     /// The brokers that `select` returns for any of the partitions, in order.
     fn distinct(&self, select: &dyn Fn(&PartitionSnapshot) -> Vec<u32>) -> Vec<u32> {
         let mut brokers = Vec::from_iter(self.states.iter().flat_map(|state| select(state)));
-        brokers.sort();
+        brokers.order();
         brokers.dedup();
         brokers
     }
@@ -58,7 +59,7 @@ pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
         }
     }
     // One failed broker often causes several of these, and a partition that cannot be used at all matters most.
-    all.sort_by_cached_key(|troubled| !matches!(troubled.kind, Kind::Offline | Kind::LeaderDown | Kind::LeaderCutOff));
+    all.order_by_key(|troubled| !matches!(troubled.kind, Kind::Offline | Kind::LeaderDown | Kind::LeaderCutOff));
     found.extend(all.iter().map(|troubled| explain(run, troubled)));
     found.extend(leaders::no_controller(run));
 }
@@ -146,7 +147,7 @@ fn laggards(run: &RunFacts<'_>, partition: &TopicPartition, state: &PartitionSna
     let confirmed = |id: u32| health::confirmed_end(run.timeline.evidence(), partition, id).unwrap_or(0);
     let is_behind = |id: &u32| Some(*id) != state.leader && confirmed(*id) <= state.high_watermark;
     let mut followers = Vec::from_iter(state.isr.iter().copied().filter(is_behind));
-    followers.sort();
+    followers.order();
     (!followers.is_empty() && unreplicated(run, partition) > 0).then_some(followers)
 }
 

@@ -5,6 +5,7 @@ use engine::group::{GroupEvent, GroupState, GroupType};
 use engine::snapshot::{ConsumerSnapshot, ConsumerState, GroupMemberSnapshot, GroupSnapshot, Owner, TimerKind};
 use engine::{Command, EventKind};
 use messages::{tr, trn};
+use ordering::Order;
 
 use super::holdup::Holdup;
 use crate::explanation::{Color, Explanation, RunEntity};
@@ -191,7 +192,7 @@ fn unassigned(run: &RunFacts<'_>, state: &GroupSnapshot) -> Option<Explanation> 
     members.retain(|member| member.is_subscribed && !member.is_share() && member.state == ConsumerState::Running);
     let mut assigned: Vec<&TopicPartition> =
         state.members.iter().flat_map(|own| own.assigned.iter().chain(&own.target)).collect();
-    assigned.sort();
+    assigned.order();
     let mut partitions = Vec::new();
     for topic in run.snapshot.user_topics().filter(|topic| members.iter().any(|member| member.reads(&topic.name))) {
         let all =

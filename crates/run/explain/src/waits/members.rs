@@ -7,6 +7,7 @@ use engine::event::{Name, TopicPartition};
 use engine::group::Callback;
 use engine::snapshot::{ConsumerSnapshot, ConsumerState, GroupMemberSnapshot, Owner, Timer, TimerKind};
 use messages::{tr, trn};
+use ordering::Order;
 
 use super::holdup::Holdup;
 use crate::explanation::{Cause, Color, Explanation, RunEntity, as_sentence, joined};
@@ -98,7 +99,7 @@ fn count_whole_group(run: &RunFacts<'_>, unread: &[Unread<'_>], explanation: &mu
     let Some(Unread { consumer, .. }) = unread.iter().find(is_blocker) else { return };
     let in_group = || unread.iter().filter(|other| other.consumer.group() == consumer.group());
     let mut partitions = Vec::from_iter(in_group().flat_map(|other| &other.partitions).cloned());
-    partitions.sort();
+    partitions.order();
     partitions.dedup();
     let counts_unread = matches!(explanation.kind, Kind::MemberSilent | Kind::NotPolling | Kind::SlowCallback);
     if !counts_unread || partitions.len() as u64 <= explanation.count {

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use coordinator::groups::group::{Group, Slot, group_mut};
 use coordinator::groups::share::ShareGroup;
 use coordinator::requester::Requester;
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupState;
@@ -84,7 +85,7 @@ impl GroupCoordinator {
             Payload::DeleteShareOffsets(delete) => deletions(&share, &delete.topics, &cx.image, request),
             _ => unreachable!("it was looked at above"),
         };
-        let left = BTreeSet::from_iter(calls.iter().map(|(partition, _)| partition.clone()));
+        let left = ordering::set(calls.iter().map(|(partition, _)| partition.clone()));
         let changing = Changing { requester, group: Rc::clone(&group), is_deletion, left, results };
         self.changing.insert(request, changing);
         for (partition, call) in calls {
@@ -124,7 +125,7 @@ impl GroupCoordinator {
             return;
         }
         let Changing { requester, group, is_deletion, mut results, .. } = changing;
-        results.sort_by(|one, other| one.0.cmp(&other.0));
+        results.order_by(|one, other| one.0.cmp(&other.0));
         let done: Vec<TopicPartition> =
             results.iter().filter(|(_, result)| result.is_ok()).map(|(partition, _)| partition.clone()).collect();
         let place = Place { partition: group_partition(&group, cx), group };

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use coordinator::requester::Requester;
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, Codec, MessageView};
 use protocol::ids::{Name, TopicPartition};
@@ -138,7 +139,7 @@ impl SharePartitionManager {
             Some((serving.wait_end(outbox.now())?.0, *id))
         };
         let mut queue: Vec<(u64, u64)> = self.requests.iter().filter_map(place).collect();
-        queue.sort();
+        queue.order();
         queue.into_iter().for_each(|(_, id)| self.try_complete_fetch(id, logs, cx, outbox));
         self.arm_timer(cx, outbox);
     }

@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::CommitKind;
@@ -96,7 +97,7 @@ impl Consumer {
         self.subscriptions.is_manual = true;
         self.thread.is_idle = false;
         let mut partitions = partitions;
-        partitions.sort();
+        partitions.order();
         self.subscriptions.set_assignment(&partitions);
         self.subscriptions.restart_stopped();
         self.subscriptions.want_assigned(outbox.now(), &mut self.client);

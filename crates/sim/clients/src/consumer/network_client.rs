@@ -105,7 +105,7 @@ impl NetworkClient {
 
     /// Returns the names of the topics in the consumer's metadata.
     pub fn known_topics(&self) -> BTreeSet<Name> {
-        BTreeSet::from_iter(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)))
+        ordering::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)))
     }
 
     /// Requests metadata if it is time to refresh it. `creates` returns the topics that the request may auto-create.

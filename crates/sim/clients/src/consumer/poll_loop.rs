@@ -2,6 +2,7 @@
 //!
 //! Follows `ClassicKafkaConsumer.poll` of Kafka 4.3.1.
 
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::group::{Callback, CommitKind, GroupEvent};
 use protocol::ids::TopicPartition;
@@ -261,7 +262,7 @@ impl Consumer {
         if may_commit {
             self.commit_revoked(&removed, outbox);
         }
-        owned.sort();
+        owned.order();
         self.subscriptions.set_assignment(&owned);
         self.subscriptions.emit_assignment(outbox);
     }

@@ -1,6 +1,5 @@
 //! Routes responses, timeouts and broken connections to the parts of the consumer.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
@@ -162,7 +161,7 @@ impl Consumer {
             return;
         }
         let late = self.fetcher.deadlines().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
-        for broker in BTreeSet::from_iter(late.chain(self.client.timed_out(now))) {
+        for broker in ordering::set(late.chain(self.client.timed_out(now))) {
             self.lose_connection(broker, outbox);
         }
     }

@@ -3,6 +3,7 @@
 //! Follows `AbstractHeartbeatRequestManager` and `ConsumerHeartbeatRequestManager` of Kafka 4.3.1. The coordinator sets
 //! the interval.
 
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::group::ClientMemberState;
 use protocol::ids::{Name, Target};
@@ -187,7 +188,7 @@ impl Member {
         let is_joining = self.state == ClientMemberState::Joining;
         let Subscription { topics, pattern } = &self.subscription;
         let mut sorted = topics.clone();
-        sorted.sort();
+        sorted.order();
         let sent = &mut self.sent;
         let interval = is_joining || sent.poll_interval != Some(self.settings.poll_interval);
         let sends_topics = is_joining || sent.topics.as_ref() != Some(&sorted);

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use litemap::LiteMap;
+use ordering::Order;
 use protocol::batch::ProducerStamp;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind};
@@ -383,7 +384,7 @@ fn renumber(
         .filter(|batch| !batch.records.is_empty())
         .filter_map(|batch| Some((place(batch)?, batch)))
         .collect();
-    batches.sort_by_cached_key(|(place, _)| *place);
+    batches.order_by_key(|(place, _)| *place);
     for (_, batch) in batches {
         batch.is_renumbered = true;
         let ProducerIdentity { producer_id, epoch } = renewed.identity;

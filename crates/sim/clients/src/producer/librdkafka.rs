@@ -39,6 +39,7 @@ mod view;
 
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, RefreshReason};
 use protocol::ids::Name;
@@ -307,7 +308,7 @@ impl Librdkafka {
         let late = |(broker, deadline): (u32, Time)| (deadline <= now).then_some(broker);
         let produce = self.sender.requests().values().map(|request| (request.broker, request.deadline));
         let mut brokers: Vec<u32> = produce.chain(self.request_deadlines()).filter_map(late).collect();
-        brokers.sort();
+        brokers.order();
         brokers.dedup();
         let (sender, mut context) = self.sender_with_context();
         for broker in brokers {

@@ -33,7 +33,7 @@ impl ShareConsumer {
             self.member.poll_ended(self.polled);
         }
         let has_coordinator = self.find_coordinator(outbox);
-        let known = BTreeSet::from_iter(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
+        let known = ordering::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
         // Unlike a consumer, a share consumer gives up partitions without waiting for a `poll`.
         self.member.reconcile(true, &|topic| known.contains(topic));
         self.member.background(now, has_coordinator, &|topic| known.contains(topic));
@@ -42,7 +42,7 @@ impl ShareConsumer {
 
     /// The application polls.
     pub(super) fn poll_membership(&mut self, outbox: &mut Outbox) {
-        let known = BTreeSet::from_iter(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
+        let known = ordering::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
         self.polled = outbox.now();
         self.member.poll(outbox.now(), &|topic| known.contains(topic));
         self.take_steps(outbox);

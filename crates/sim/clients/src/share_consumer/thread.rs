@@ -343,7 +343,7 @@ impl ShareConsumer {
     /// `commitSync` waits for the results of all acknowledgements.
     pub(super) fn commit(&mut self, command: Option<u64>, outbox: &mut Outbox) {
         self.accept_implicitly(outbox);
-        let left = BTreeSet::from_iter(self.queue_acknowledgements(Carrier::Acknowledge));
+        let left = ordering::set(self.queue_acknowledgements(Carrier::Acknowledge));
         let deadline = outbox.now() + self.plan.member.settings.member.api_timeout;
         self.frame = Some(Frame::Commit { left, results: Vec::new(), deadline, command });
     }
@@ -372,7 +372,7 @@ impl ShareConsumer {
         command: Option<u64>,
         outbox: &mut Outbox,
     ) {
-        for partition in BTreeSet::from_iter(left.into_iter().map(|(partition, _)| partition)) {
+        for partition in ordering::set(left.into_iter().map(|(partition, _)| partition)) {
             let name = PartitionName { topic: partition.topic.to_string(), partition: partition.partition };
             let error = Some(KafkaError::protocol("REQUEST_TIMED_OUT"));
             results.push(PartitionOutcome { partition: name, error, low_watermark: None });

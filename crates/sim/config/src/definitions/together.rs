@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use litemap::LiteMap;
+use ordering::Order;
 
 use super::{ConfigLibrary, ConfigRefusal, Effective, Value, canonical_name, definition, validate, validate_topic};
 
@@ -71,7 +72,7 @@ pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), Conf
         return Err(super::suggest::unknown_topic_config(unknown));
     }
     let mut given: Vec<_> = given.iter().collect();
-    given.sort_by_cached_key(|(name, _)| super::topic::parse_position(name));
+    given.order_by_key(|(name, _)| super::topic::parse_position(name));
     let mut min = 0;
     let mut max = i64::MAX;
     for (name, text) in given {

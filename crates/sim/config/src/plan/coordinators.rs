@@ -58,7 +58,7 @@ pub(super) fn chosen_coordinators(
             _ => {}
         }
     }
-    Ok(BTreeMap::from_iter(cluster.coordinators.iter().map(|(id, broker)| (Name::from(id.as_str()), *broker))))
+    Ok(ordering::map(cluster.coordinators.iter().map(|(id, broker)| (Name::from(id.as_str()), *broker))))
 }
 
 fn state_partitions(topics: &[NewTopic], view: &ConfigView) -> u32 {

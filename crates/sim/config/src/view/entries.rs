@@ -2,8 +2,7 @@
 //!
 //! The `console` crate formats them for the command-line tools.
 
-use std::collections::BTreeSet;
-
+use ordering::Order;
 use protocol::message::TopicImage;
 
 use super::{ConfigEntry, ConfigSource, ConfigSynonym, ConfigView, broker_definition, default_of, topic_definition};
@@ -53,7 +52,7 @@ impl<'a> ConfigView<'a> {
     pub fn topic_entries(&self, topic: &'a TopicImage) -> Vec<ConfigEntry> {
         let public = definitions::topic_definitions().iter().map(|definition| definition.name);
         let public = public.filter(|name| !name.starts_with("internal."));
-        let names = BTreeSet::from_iter(public.chain(topic.configs.keys().map(|name| &**name)));
+        let names = ordering::set(public.chain(topic.configs.keys().map(|name| &**name)));
         names.into_iter().map(|name| self.topic_entry(topic, name)).collect()
     }
 
@@ -117,7 +116,7 @@ impl<'a> ConfigView<'a> {
         let known = known.filter(|name| !is_internal(name) || self.given(name).next().is_some());
         let own = self.image.broker_configs.get(&self.broker).into_iter().flatten();
         let given = own.chain(&*self.image.broker_defaults).map(|(name, _)| &**name);
-        let names = BTreeSet::from_iter(known.chain(given));
+        let names = ordering::set(known.chain(given));
         names.into_iter().map(|name| self.broker_entry(name, self.broker(name), |_| true)).collect()
     }
 
@@ -168,7 +167,7 @@ impl<'a> ConfigView<'a> {
                 synonyms.push((ConfigSource::DefaultConfig, *synonym, default));
             }
         }
-        synonyms.sort_by_cached_key(|(source, ..)| *source);
+        synonyms.order_by_key(|(source, ..)| *source);
         let shown = synonyms.into_iter().skip_while(|(_, synonym, _)| *synonym != name);
         shown
             .map(|(source, synonym, value)| ConfigSynonym { source, name: synonym.to_string(), value: Some(value) })

@@ -4,7 +4,6 @@
 //! Simplified: broker heartbeats are not sent as messages; the controller is only notified when they stop or resume. A
 //! broker is unfenced as soon as it registers, whereas Kafka waits until it has caught up on metadata.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::event::{EventKind, MessageView};
@@ -53,7 +52,7 @@ impl Controller {
         }
         if self.elr {
             let min_isr = self.configs(None).broker("min.insync.replicas");
-            let defaults = BTreeMap::from([(Name::from("min.insync.replicas"), Name::from(min_isr))]);
+            let defaults = ordering::map([(Name::from("min.insync.replicas"), Name::from(min_isr))]);
             image.broker_defaults = Rc::new(defaults);
         }
         self.image = Rc::new(image);

@@ -106,7 +106,7 @@ impl Controller {
     /// Validates a change to a topic's configs.
     pub(super) fn check_topic_values(&self, before: &Configs, after: &Configs) -> Result<(), KafkaError> {
         let plain = |settings: &Configs| {
-            BTreeMap::from_iter(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())))
+            ordering::map(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())))
         };
         let view = self.configs(None);
         let blank = TopicImage::default();

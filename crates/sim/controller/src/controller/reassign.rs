@@ -3,6 +3,7 @@
 //! Follows `ReplicationControlManager`, `PartitionReassignmentReplicas` and `PartitionReassignmentRevert` of Kafka
 //! 4.3.1. `change.rs` completes a reassignment once its new replicas are in sync.
 
+use ordering::Order;
 use protocol::command::PartitionOutcome;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
@@ -63,7 +64,7 @@ impl Controller {
         }
         let without = |from: &[u32], other: &[u32]| {
             let mut rest: Vec<u32> = from.iter().copied().filter(|replica| !other.contains(replica)).collect();
-            rest.sort();
+            rest.order();
             rest
         };
         let adding = without(target, &before.replicas);

@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::Name;
@@ -233,7 +234,7 @@ impl Controller {
             return Err(invalid_assignment("The manual partition assignment includes an empty replica list."));
         }
         let mut sorted = replicas.to_vec();
-        sorted.sort();
+        sorted.order();
         for (at, broker) in sorted.iter().enumerate() {
             if !self.image.brokers.contains_key(broker) {
                 return Err(invalid_assignment(format!(

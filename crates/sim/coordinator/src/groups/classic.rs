@@ -245,7 +245,7 @@ impl ClassicGroup {
     fn candidates(&self) -> BTreeSet<&Name> {
         let Some((first, others)) = self.members.split_first() else { return BTreeSet::new() };
         let is_shared = |name: &&Name| others.iter().all(|member| member.supports(name));
-        BTreeSet::from_iter(first.protocols.iter().map(|(name, _)| name).filter(is_shared))
+        ordering::set(first.protocols.iter().map(|(name, _)| name).filter(is_shared))
     }
 
     /// `supportsProtocols`: whether a member with these protocols can join.
@@ -286,7 +286,7 @@ impl ClassicGroup {
         }
         let protocol = self.protocol.as_ref().filter(|_| self.has_consumers())?;
         let metadata = self.members.iter().filter_map(|member| member.subscription(protocol));
-        Some(BTreeSet::from_iter(metadata.flat_map(|metadata| metadata.topics.iter().map(Rc::clone))))
+        Some(ordering::set(metadata.flat_map(|metadata| metadata.topics.iter().map(Rc::clone))))
     }
 
     /// Changes the state and emits an event.

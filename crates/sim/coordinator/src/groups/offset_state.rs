@@ -72,7 +72,7 @@ impl OffsetState {
     /// Partitions of a group with offsets in open transactions.
     pub fn pending_of(&self, group: &str) -> BTreeSet<TopicPartition> {
         let keys = self.pending.values().flat_map(BTreeMap::keys);
-        BTreeSet::from_iter(keys.filter(|(of, _)| **of == *group).map(|(_, partition)| partition.clone()))
+        ordering::set(keys.filter(|(of, _)| **of == *group).map(|(_, partition)| partition.clone()))
     }
 
     /// Applies a replicated batch. Returns the groups that it has offsets for.

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use assignor::{TopicPartition as Place, Uuid, server};
 use litemap::LiteMap;
+use ordering::Order;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{BrokerImage, ClusterImage};
 
@@ -86,7 +87,7 @@ impl<'a> Topics<'a> {
 
     /// Converts numbered partitions back, sorted.
     pub fn partitions(&self, mut places: Vec<Place>) -> Rc<[TopicPartition]> {
-        places.sort();
+        places.order();
         let name = |place: Place| TopicPartition {
             topic: Rc::clone(self.names[place.topic as usize]),
             partition: place.partition,

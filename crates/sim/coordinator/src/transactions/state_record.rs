@@ -2,7 +2,6 @@
 //!
 //! Follows `TransactionLog`, `TransactionLogKey` and `TransactionLogValue` of Kafka 4.3.1.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::ids::{Name, TopicPartition};
@@ -91,7 +90,7 @@ pub fn read(id: &Name, state: &StateRecord) -> TransactionMetadata {
         last_epoch: None,
         timeout: state.timeout,
         state: state.state,
-        partitions: BTreeSet::from_iter(state.partitions.iter().cloned()),
+        partitions: ordering::set(state.partitions.iter().cloned()),
         started: state.started,
         updated: state.updated,
         client_version: state.client_transaction_version,

@@ -2,6 +2,7 @@
 //!
 //! A group snapshot is the coordinator's state, and a membership snapshot is the client's.
 
+use ordering::Order;
 use serde::Serialize;
 
 use super::Snapshot;
@@ -107,7 +108,7 @@ impl GroupMemberSnapshot {
     /// running broker).
     pub fn described(&self) -> Vec<TopicPartition> {
         let mut described = [&self.assigned[..], &self.revoking].concat();
-        described.sort();
+        described.order();
         described
     }
 }

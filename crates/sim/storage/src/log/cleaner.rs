@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::time::Time;
 
 use super::Log;
@@ -72,7 +73,7 @@ impl Log {
         });
         let mut times: Vec<Time> = lags.map(time_of).filter(|time| *time > now).collect();
         times.push(now);
-        times.sort();
+        times.order();
         times.dedup();
         times.into_iter().find(|time| self.is_cleanable(*time))
     }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::ids::Name;
 use protocol::log_view::{BatchInSegment, LogView, ProducerStateView, SegmentView};
 use protocol::snapshot::ProducerStateSnapshot;
@@ -67,7 +68,7 @@ impl Log {
         let snapshots = self.snapshots.iter();
         files.extend(snapshots.map(|(offset, states)| (Files::snapshot(*offset), Files::snapshot_bytes(states))));
         files.extend(self.files.waiting(now));
-        files.sort();
+        files.order();
         files
     }
 }

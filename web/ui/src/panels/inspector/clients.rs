@@ -5,6 +5,7 @@ use engine::event::{Decision, Event, NodeId};
 use engine::snapshot::{ClientProcess, PositionSnapshot, ProducerSnapshot};
 use engine::spelling::Spelled;
 use moves::actions::Starts;
+use ordering::Order;
 use player::event_filter::{KindGroup, concerns, is_notable};
 use presentation::panels::inspector::buffer;
 use presentation::panels::log::sentence;
@@ -123,7 +124,7 @@ fn identity(found: &ProducerSnapshot) -> Vec<(&'static str, Html)> {
 /// Partitions whose batches hold memory: the largest first, as many as matter.
 fn held(found: &ProducerSnapshot) -> Vec<String> {
     let mut held: Vec<_> = found.buffer.batches.iter().collect();
-    held.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+    held.order_by_key(|(_, count)| std::cmp::Reverse(*count));
     held.into_iter()
         .take(8)
         .map(|(partition, count)| format!("{partition}: {}", units::count(*count, "batch")))

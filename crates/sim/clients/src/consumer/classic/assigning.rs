@@ -36,9 +36,7 @@ impl Classic {
         let behavior = self.plan.behavior;
         let topics = match behavior.assignor_variant {
             AssignorVariant::LeaderTopics => subscriptions.topics.clone(),
-            _ => {
-                BTreeSet::from_iter(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned()))
-            }
+            _ => ordering::set(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned())),
         };
         let needs_all_topics = behavior.missing_topic == MissingTopic::AssignNothing;
         if behavior.new_partitions != NewPartitions::AtRefresh && self.awaited_version.is_none() {
@@ -184,7 +182,7 @@ impl Classic {
             };
             (0..count)
                 .map(|partition| match has_rack {
-                    true => BTreeSet::from_iter(client.replica_racks(topic, partition)),
+                    true => ordering::set(client.replica_racks(topic, partition)),
                     false => BTreeSet::new(),
                 })
                 .collect()
@@ -260,7 +258,7 @@ impl Input {
         let owned: Vec<Vec<TopicPartition>> = members.iter().map(|member| owned(member)).collect();
         let subscribed = members.iter().flat_map(|member| member.subscription.topics.iter());
         let named = owned.iter().flatten().map(|partition| &partition.topic);
-        let names = BTreeSet::from_iter(subscribed.chain(named).cloned());
+        let names = ordering::set(subscribed.chain(named).cloned());
         let places: LiteMap<_, _> = LiteMap::from_iter(names.iter().cloned().zip(0..));
         let has_racks = client.image.brokers.values().any(|broker| broker.rack.is_some());
         let topic = |name: &Name| {

@@ -3,6 +3,7 @@
 use assignor::client::{Assignor, Group, Library, Member};
 use assignor::{Assignment, AssignorError, TopicPartition};
 use config::definitions::libraries::AssignorVariant;
+use ordering::Order;
 
 /// Whether a library's assignors treat static members differently from dynamic members.
 pub(super) fn reads_instance_ids(variant: AssignorVariant) -> bool {
@@ -18,7 +19,7 @@ pub(super) fn assign(
     own_topics: &[u32],
 ) -> Result<Assignment, AssignorError> {
     let mut by_id = Vec::from_iter(0..group.members.len() as u32);
-    by_id.sort_by_key(|member| group.members[*member as usize].id);
+    by_id.order_by_key(|member| group.members[*member as usize].id);
     let mut builder = Builder { group, assignment: vec![Vec::new(); by_id.len()], by_id };
     match (variant, assignor) {
         (AssignorVariant::Proportional, _) => builder.assign_each_topic(assignor),
@@ -85,7 +86,7 @@ impl Builder<'_> {
     /// Assigns partitions round-robin in alphabetical order, like Sarama's `roundRobinBalancer`.
     fn assign_in_text_order(&mut self) {
         let mut partitions = self.partitions(&Vec::from_iter(0..self.group.topics.len() as u32));
-        partitions.sort_by_cached_key(|it| format!("{}-{}", self.group.topics[it.topic as usize].name, it.partition));
+        partitions.order_by_key(|it| format!("{}-{}", self.group.topics[it.topic as usize].name, it.partition));
         let mut turns = self.by_id.iter().cycle();
         for partition in partitions {
             if let Some(member) =

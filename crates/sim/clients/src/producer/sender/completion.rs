@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use config::definitions::Dialect;
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, EventKind, RefreshReason};
 use protocol::message::{AppendError, ProduceResult};
@@ -233,7 +234,7 @@ impl Sender {
             return;
         }
         brokers.extend(metadata.into_iter().chain(transaction));
-        brokers.sort();
+        brokers.order();
         brokers.dedup();
         for broker in brokers {
             self.lose_connection(broker, Some(" due to timeout"), accumulator, reporter, outbox);

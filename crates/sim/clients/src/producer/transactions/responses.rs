@@ -147,8 +147,7 @@ impl Transactions {
             let error = (*error).clone();
             return self.refused(Request { has_short_backoff, ..request }, &error, "", outbox);
         }
-        let keys: BTreeSet<Key> =
-            BTreeSet::from_iter(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
+        let keys: BTreeSet<Key> = ordering::set(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
         self.pending_partitions.retain(|key| !keys.contains(key));
         if let Some(error) = named(&["TOPIC_AUTHORIZATION_FAILED"]) {
             return self.fail_abortable(&request, error, outbox);

@@ -7,6 +7,7 @@
 
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::group::GroupState;
 use protocol::ids::{Name, TopicPartition};
@@ -50,10 +51,10 @@ impl ClassicGroup {
         let by_protocol = self.protocol.as_ref().and_then(|protocol| member.subscription(protocol));
         let metadata = by_protocol.or_else(|| member.protocols.first().map(|(_, metadata)| metadata));
         let mut topics = metadata.map_or(Vec::new(), |metadata| metadata.topics.clone());
-        topics.sort();
+        topics.order();
         topics.dedup();
         let mut assigned = member.assigned.to_vec();
-        assigned.sort();
+        assigned.order();
         let names = member.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
         let value = MemberValue {
             instance: member.instance.clone(),

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use crate::requester::Requester;
 use assignor::Uuid;
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::group::{MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
@@ -151,7 +152,7 @@ impl ConsumerGroup {
             self.emit_joined(id, &value, context, effects);
         }
         let mut owned = preferred_subscription(request).map_or(Vec::new(), |metadata| metadata.owned.clone());
-        owned.sort();
+        owned.order();
         let subscribed = self.subscribe(id, &before.value, value, context, effects);
         self.refresh_epoch(subscribed.is_changed, context, effects);
         if downgrades {
@@ -293,7 +294,7 @@ fn preferred_subscription(request: &JoinGroup) -> Option<&protocol::message::gro
 /// The member's metadata after a JoinGroup request.
 fn updated(before: &MemberValue, request: &JoinGroup) -> MemberValue {
     let mut topics = preferred_subscription(request).map_or(Vec::new(), |metadata| metadata.topics.clone());
-    topics.sort();
+    topics.order();
     topics.dedup();
     let names = request.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
     MemberValue {

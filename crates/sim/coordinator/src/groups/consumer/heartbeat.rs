@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
@@ -55,7 +56,7 @@ impl ConsumerGroup {
         let id = &request.member;
         let mut owned = request.owned.clone();
         if let Some(owned) = &mut owned {
-            owned.sort();
+            owned.order();
         }
         let replaced = self.admit(request, owned.as_deref(), context)?;
         let is_new = !self.members.contains_key(id);
@@ -291,7 +292,7 @@ impl ConsumerGroup {
 /// The member's metadata after a heartbeat. Omitted fields keep their values.
 fn updated(before: &MemberValue, request: &ConsumerGroupHeartbeat) -> MemberValue {
     let mut topics = request.topics.clone().unwrap_or_else(|| before.topics.clone());
-    topics.sort();
+    topics.order();
     topics.dedup();
     let pattern = request.pattern.clone().or_else(|| before.pattern.clone());
     MemberValue {

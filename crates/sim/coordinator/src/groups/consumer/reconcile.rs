@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use ordering::Order;
 use protocol::group::MemberState;
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::CurrentValue;
@@ -53,7 +54,7 @@ fn drop_unsubscribed(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
         return current.clone();
     }
     let mut revoking = [current.revoking.clone(), dropped].concat();
-    revoking.sort_by(|one, other| one.0.cmp(&other.0));
+    revoking.order_by(|one, other| one.0.cmp(&other.0));
     if step.owns_any(&revoking) {
         moved(current, current.epoch, MemberState::UnrevokedPartitions, assigned, revoking)
     } else {
@@ -66,7 +67,7 @@ fn next_assignment(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
     let mut is_subscribed = by_topic(step.is_subscribed);
     let mut wanted: Vec<&TopicPartition> =
         step.target.iter().filter(|partition| is_subscribed(&partition.topic)).collect();
-    wanted.sort();
+    wanted.order();
     let is_wanted = |partition: &TopicPartition| wanted.binary_search(&partition).is_ok();
     let (mut assigned, revoking): (Epochs, Epochs) =
         current.assigned.iter().cloned().partition(|(partition, _)| is_wanted(partition));
@@ -77,7 +78,7 @@ fn next_assignment(current: &CurrentValue, step: &Step<'_>) -> CurrentValue {
         wanted.into_iter().filter(|partition| epoch_of(&assigned, partition).is_none()).collect();
     let (taken, free): (Vec<_>, Vec<_>) = missing.into_iter().partition(|partition| (step.is_taken)(partition));
     assigned.extend(free.into_iter().map(|partition| (partition.clone(), step.target_epoch)));
-    assigned.sort_by(|one, other| one.0.cmp(&other.0));
+    assigned.order_by(|one, other| one.0.cmp(&other.0));
     let state = if taken.is_empty() { MemberState::Stable } else { MemberState::UnreleasedPartitions };
     moved(current, step.target_epoch, state, assigned, Vec::new())
 }

@@ -3,13 +3,13 @@
 //! Follows `TargetAssignmentBuilder`, `computePreferredServerAssignor` and `ModernGroup.computeMetadataHash` of
 //! Kafka 4.3.1. The assignors themselves are in the crate `assignor`.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::TopicPartition as Place;
 use assignor::java::hash_map_order;
 use assignor::server::{self, Assignor};
 use litemap::LiteMap;
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
@@ -58,7 +58,7 @@ impl ConsumerGroup {
             epoch: self.assignment_epoch,
             assignor: assignor.name().into(),
             assignment: self.members.iter().map(|(id, member)| (Rc::clone(id), sorted(&member.target))).collect(),
-            topics: BTreeSet::from_iter(self.subscribed_topics().cloned()).into_iter().collect(),
+            topics: ordering::set(self.subscribed_topics().cloned()).into_iter().collect(),
         });
         Ok(())
     }
@@ -152,7 +152,7 @@ impl ConsumerGroup {
         let by_pattern = resolved.into_iter().flat_map(|resolved| &resolved.topics);
         let numbers = member.value.topics.iter().chain(by_pattern).filter_map(|topic| topics.numbers.get(topic));
         let mut numbers: Vec<u32> = numbers.copied().collect();
-        numbers.sort();
+        numbers.order();
         numbers.dedup();
         numbers
     }
@@ -166,6 +166,6 @@ impl ConsumerGroup {
 /// Sorts by topic and partition.
 pub(super) fn sorted(target: &[TopicPartition]) -> Vec<TopicPartition> {
     let mut target = target.to_vec();
-    target.sort();
+    target.order();
     target
 }

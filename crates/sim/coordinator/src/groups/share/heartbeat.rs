@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use crate::requester::Requester;
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
@@ -225,7 +226,7 @@ impl ShareGroup {
 /// The member's metadata after a heartbeat. Omitted fields keep their values.
 fn updated(before: &MemberValue, request: &ShareGroupHeartbeat) -> MemberValue {
     let mut topics = request.topics.clone().unwrap_or_else(|| before.topics.clone());
-    topics.sort();
+    topics.order();
     topics.dedup();
     MemberValue {
         rack: request.rack.clone().or_else(|| before.rack.clone()),

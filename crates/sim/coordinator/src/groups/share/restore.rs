@@ -2,7 +2,6 @@
 //!
 //! Follows the `replay` methods of `GroupMetadataManager` of Kafka 4.3.1.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::record::internal::{GroupRecord, ShareGroupRecord};
@@ -43,7 +42,7 @@ impl ShareGroup {
                 }
             }
             ShareGroupRecord::Initialized(value) => {
-                self.initialized = BTreeSet::from_iter(value.iter().flat_map(|all| all.iter()).cloned());
+                self.initialized = ordering::set(value.iter().flat_map(|all| all.iter()).cloned());
             }
         }
     }

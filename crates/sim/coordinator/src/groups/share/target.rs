@@ -3,12 +3,12 @@
 //! Follows `TargetAssignmentBuilder.ShareTargetAssignmentBuilder` and `subscribedTopicsChangeMap` of Kafka 4.3.1. The
 //! assignor itself is in the crate `assignor`.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
 use assignor::{TopicPartition as Place, server};
 use litemap::LiteMap;
+use ordering::Order;
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
@@ -35,7 +35,7 @@ impl ShareGroup {
     /// `initializedAssignmentPending`: whether the up-to-date target omits a partition that has since been initialized.
     pub(super) fn has_unassigned(&self, image: &ClusterImage) -> bool {
         let topics = self.topics(image);
-        let assigned = BTreeSet::from_iter(self.members.values().flat_map(|member| member.target.iter().cloned()));
+        let assigned = ordering::set(self.members.values().flat_map(|member| member.target.iter().cloned()));
         let is_left_out =
             |partition: &TopicPartition| topics.numbers.contains_key(&partition.topic) && !assigned.contains(partition);
         self.assignment_epoch >= self.epoch && self.initialized.iter().any(is_left_out)
@@ -114,7 +114,7 @@ impl ShareGroup {
             epoch: self.assignment_epoch,
             assignor: assignor::share::SIMPLE.into(),
             assignment: self.members.iter().map(|(id, member)| (Rc::clone(id), member.target.to_vec())).collect(),
-            topics: BTreeSet::from_iter(self.members.values().flat_map(|member| &member.value.topics).cloned())
+            topics: ordering::set(self.members.values().flat_map(|member| &member.value.topics).cloned())
                 .into_iter()
                 .collect(),
         });
@@ -137,7 +137,7 @@ impl ShareGroup {
         let subscribed = |id: &&Name| -> Vec<u32> {
             let mut numbers: Vec<u32> =
                 self.members[*id].value.topics.iter().filter_map(|topic| topics.numbers.get(topic)).copied().collect();
-            numbers.sort();
+            numbers.order();
             numbers
         };
         let subscriptions: Vec<Vec<u32>> = order.iter().map(subscribed).collect();
