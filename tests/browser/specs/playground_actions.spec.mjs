@@ -42,6 +42,7 @@ for (const [name, options, way] of WAYS) {
       await shows("producer:web-shop", /librdkafka/);
       await act("producer:checkout", "Send");
       await shows("producer:checkout", /1 sent/);
+      await expect(status(page)).not.toContainText("Waiting for the result");
       for (const end of ["Commit", "Abort"]) {
         // The card stays open until the transaction ends.
         await way.open(page, "producer:checkout");

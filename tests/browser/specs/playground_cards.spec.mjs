@@ -46,6 +46,7 @@ test("a producer is added, configured, renamed and removed", { tag: "@workbench"
 
 test("the transaction coordinator opens the card of its broker", { tag: "@workbench" }, async ({ page }) => {
   await openPlayground(page, "#/play?scenario=shop&view=transaction");
+  await page.getByRole("button", { name: "Details" }).click();
   await clickItem(page, "coordinator");
   await expect(card(page)).toHaveAccessibleName(/^Broker \d/);
   await expect(card(page).getByRole("button", { name: "Kill" })).toBeInViewport();

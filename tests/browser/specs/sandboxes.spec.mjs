@@ -79,7 +79,7 @@ for (const [input, options, activate] of [
       await press(page, "Skip ahead");
       await says(page, /^Trip 3 timed out/);
       await press(page, "Restart: Producer");
-      await press(page, "Send fare");
+      await press(page, /^Send( fare)?:/);
       await received(2, 6);
       await press(page, "Abort: Producer");
       await says(page, /was aborted/);

@@ -3,8 +3,6 @@
 //! The controller's decision does not change any log. Records are lost only when the new leader takes over, one network
 //! delay later.
 
-use std::collections::BTreeSet;
-
 use engine::{Duration, Event, EventKind, Moment};
 use views::{Beat, Trace};
 
@@ -15,7 +13,7 @@ use crate::position::Position;
 pub fn postpone(beats: &mut [(Moment, Beat)], trace: &Trace<'_>, stops: &[Position]) {
     let is_election = |event: &&Event| matches!(event.kind, EventKind::LeaderElected { leader_epoch: 1.., .. });
     let delay = trace.scenario.network.delay;
-    for elected in BTreeSet::from_iter(trace.events.iter().filter(is_election).map(|event| event.moment)) {
+    for elected in ordering::set(trace.events.iter().filter(is_election).map(|event| event.moment)) {
         let first = beats.partition_point(|(moment, _)| *moment < elected);
         let mut heard = Position::after(elected.time + delay).moment(0);
         // Without a network delay, the following events have the same timestamp, but must still be shown one by one.

@@ -1,6 +1,7 @@
 //! The names that a view can be focused on.
 
 use engine::{Command, Timeline};
+use ordering::Order;
 use run_stats::RunStats;
 
 /// The topics, partitions, groups, producers and transactional ids of a run, and
@@ -41,7 +42,7 @@ pub fn focus_names(run: &Timeline<RunStats>) -> Vec<String> {
         names.extend(topic.partitions.iter().map(|partition| format!("{}-{}", topic.name, partition.partition)));
     }
 
-    names.sort();
+    names.order();
     names.dedup();
     names
 }

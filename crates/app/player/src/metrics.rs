@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use engine::timeline::TimedCommand;
 use engine::{Scenario, Time, Timeline};
+use ordering::Order;
 use run_stats::RunStats;
 
 use catalog::{Metric, Reading};
@@ -145,7 +146,7 @@ fn chart(
     let peak = series.iter().map(|(_, values)| highest(values)).reduce(f64::max)?;
     let left_out = series.len().saturating_sub(LINES_MAX);
     if left_out > 0 {
-        series.sort_by(|one, other| highest(&other.1).total_cmp(&highest(&one.1)));
+        series.order_by(|one, other| highest(&other.1).total_cmp(&highest(&one.1)));
     }
 
     // Scale each series to the chart's peak, and split it at its gaps.

@@ -1,6 +1,7 @@
 //! Samples of a run, for a view that shows levels over time instead of single events.
 
 use engine::{Duration, Time, Timeline};
+use ordering::Order;
 use run_stats::RunStats;
 use slices::pause;
 use views::Sample;
@@ -46,7 +47,7 @@ pub fn times(stops: &[Time], end: Time) -> Vec<Time> {
     let mut times: Vec<u64> = (0..=end.0 / interval).map(|count| count * interval).collect();
     let stops = stops.iter().chain([&end]).filter(|stop| **stop <= end);
     times.extend(stops.flat_map(|stop| [stop.0.saturating_sub(Duration::from_secs(1).0), stop.0]));
-    times.sort();
+    times.order();
     times.dedup();
     times.into_iter().map(Time).collect()
 }

@@ -68,6 +68,8 @@ fn candidates(name: &str) -> impl Iterator<Item = String> {
     };
     let alone = initial.clone();
     let last_initial = String::from_iter(last_word.chars().take(1).flat_map(char::to_uppercase));
+    let initials = (last_word != name).then(|| format!("{initial}{last_initial}"));
     let pairs = signs.skip(1).map(move |second| format!("{initial}{second}"));
-    ending.into_iter().chain([alone, last_initial]).chain(pairs).filter(|letters| !letters.is_empty())
+    let alone = (ending.is_none() || initials.is_none()).then_some(alone);
+    ending.into_iter().chain(alone).chain(initials).chain(pairs).filter(|letters| !letters.is_empty())
 }

@@ -1,6 +1,6 @@
 //! A quiet outline with a title, around a topic, a group or a broker.
 
-use picture::{Area, Font, Icon, Part, Shade, Tone, font};
+use picture::{Area, Font, Icon, Part, Shade, Tone};
 
 use crate::Status;
 
@@ -66,17 +66,20 @@ impl Frame {
         }
         let title = size
             .left(line.split_right(kept.min(line.width - size.widest(self.title.last())).max(0.0), 0.0).1, &self.title);
-        line = line.split_left(title.width(), (7.0 - font::slack(title.width())).max(1.0)).1;
-        parts.push(title.into());
 
-        let start = line.at(0.0, 0.5).offset(0.0, 0.7);
-        if let Some(note) = &self.note
-            && let Some(words) =
-                [Font::BODY, Font::SMALL].into_iter().find_map(|font| font.whole(start, &note.wordings, line.width))
-        {
-            line = line.split_left(words.width(), 6.0).1;
-            parts.push(words.tone(note.tone).into());
-        }
+        // The note continues the title's text, so that a wider font cannot make the two collide.
+        let with_note = self.note.as_ref().and_then(|note| {
+            let styles = [(Font::BODY.size, "\u{a0}\u{a0}"), (Font::SMALL.size, "\u{a0}")];
+            let mut lines = styles.iter().flat_map(|(size, gap)| {
+                note.wordings
+                    .iter()
+                    .map(|words| title.clone().then(format!("{}{words}", *gap)).size(*size).tone(note.tone))
+            });
+            lines.find(|text| text.width() <= line.width)
+        });
+        let text = with_note.unwrap_or(title);
+        line = line.split_left(text.width(), 6.0).1;
+        parts.push(text.into());
         (parts, line)
     }
 }

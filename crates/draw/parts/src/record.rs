@@ -286,3 +286,9 @@ pub fn marker(slot: Area, is_commit: bool) -> [Part; 2] {
     let sign = Part::icon(icon, slot.center(), radius * 0.72, Tone::Panel).stroke(Tone::Panel, 3.0);
     [Part::diamond(slot.center(), radius + 1.0).fill(tone), sign]
 }
+
+/// The outline of a marker that is not written yet.
+pub fn awaited_marker(slot: Area, tone: Tone) -> Part {
+    let radius = slot.width.min(slot.height).min(MARKER_WIDTH) / 2.0;
+    Part::diamond(slot.center(), radius).fill(Tone::Panel).stroke(tone, 1.5).dash(Dash::Dashed)
+}

@@ -3,6 +3,7 @@
 
 use std::ops::Range;
 
+use ordering::Order;
 use picture::{Area, Font};
 
 use crate::record::{BAR_BELOW, MARKER_WIDTH};
@@ -28,24 +29,49 @@ pub struct Content {
     pub needs_first_anchor: bool,
     /// The offsets of transaction markers, which are narrower than records.
     pub markers: Vec<u64>,
-    /// The column of each offset, if some columns stay empty. It is ignored unless all columns fit.
-    pub columns: Vec<u64>,
-    /// The number of columns that this row shares with its neighbors.
-    pub column_count: u64,
+    /// The offsets before this one are folded even if there is room for them.
+    pub first: u64,
+    pub columns: Option<Columns>,
+}
+
+/// The columns that a row shares with its neighbors. Some stay empty, so that what belongs together is aligned.
+#[derive(Clone, Debug, Default)]
+pub struct Columns {
+    /// The offset that has the first of `places`.
+    pub first: u64,
+    /// The column of each offset from there on, and the one that the next record will take.
+    pub places: Vec<usize>,
+    pub next: usize,
+    /// For each column that will ever be used, whether it holds only markers.
+    pub is_narrow: Vec<bool>,
+    /// How many columns are needed now. The rows scroll together to keep those in sight. With `None`, they give up their
+    /// columns unless all of them fit.
+    pub needed: Option<usize>,
+    /// Whether any of the rows has offsets before its first column.
+    pub has_earlier: bool,
+    /// The highest end that any of the rows will reach, which decides the width of their folds.
+    pub final_end: u64,
 }
 
 impl Content {
     /// The slots that the whole log will take.
     pub fn slots(&self) -> u64 {
-        self.column_count.max(self.final_end)
+        let columns = self.columns.as_ref().map_or(0, |columns| columns.is_narrow.len());
+        self.final_end.saturating_sub(self.first).max(columns as u64)
     }
 
     /// Whether the whole log will fit in `room` with tiles of a width, and leave so many free places.
     pub fn fits(&self, room: f32, width: f32, free: u64) -> bool {
         let slots = self.slots() + free;
-        let markers = if self.columns.is_empty() { self.markers.len() } else { 0 };
+        let (markers, folded) = match &self.columns {
+            Some(columns) => {
+                (columns.is_narrow.iter().filter(|is| **is).count(), columns.has_earlier.then_some(columns.final_end))
+            }
+            None => (self.markers.len(), (self.first > 0).then_some(self.final_end)),
+        };
         let saved = (width - MARKER_WIDTH).max(0.0) * markers as f32;
-        slots <= SLOTS_MAX && (width + gap(width)) * slots as f32 - gap(width) - saved <= room + 0.01
+        let fold = folded.map_or(0.0, |end| fold_width(room, &(0..end), end) + gap(width));
+        slots <= SLOTS_MAX && fold + (width + gap(width)) * slots as f32 - gap(width) - saved <= room + 0.01
     }
 }
 
@@ -64,8 +90,8 @@ pub struct Row {
     pub area: Area,
     pub cells: Vec<(Cell, Area)>,
     pub end: u64,
-    /// Whether it follows [`Content::columns`].
-    pub has_columns: bool,
+    /// The columns that are in sight, if it follows [`Content::columns`].
+    pub columns: Vec<(usize, Area)>,
     width: f32,
     /// The pixels for each offset, if the log is drawn to scale and has no cells.
     scale: Option<f32>,
@@ -101,29 +127,33 @@ fn fold_width(room: f32, offsets: &Range<u64>, final_end: u64) -> f32 {
     Font::SMALL.width(&format!("{}–{last}", digits(offsets.start))) + 12.0
 }
 
+/// Whether the offset that must stay in sight is before another.
+fn is_anchor_before(content: &Content, offset: u64) -> bool {
+    content.needs_first_anchor && content.anchors.first().is_some_and(|anchor| *anchor < offset)
+}
+
 impl Row {
     /// A row of tiles of this width.
     pub fn new(area: Area, width: f32, content: &Content) -> Row {
         let mut row = Row { area, end: content.end, width, ..Row::default() };
         let slots = capacity(area.width, width);
-        row.has_columns = !content.columns.is_empty() && content.column_count <= slots;
-        if row.has_columns {
-            row.cells =
-                (0..).zip(&content.columns).map(|(offset, at)| (Cell::Offset(offset), row.column(*at))).collect();
+        if content.columns.as_ref().is_some_and(|columns| row.follow(content, columns)) {
             return row;
         }
 
         // Try the whole log first, and then ever fewer of its newest records. A log that will fit needs no free place.
         let spare = u64::from(content.is_awaiting);
         let free = if content.fits(area.width, width, 0) { 0 } else { spare };
-        if content.end <= SLOTS_MAX && row.fill(content, 0, &[], free) {
+        let first = content.first.min(content.end);
+        if content.end - first <= SLOTS_MAX && row.fill(content, first, &[], free) && !is_anchor_before(content, first)
+        {
             return row;
         }
         for islands in (0..=content.anchors.len().min(3)).rev() {
             let is_last_resort = islands <= usize::from(content.needs_first_anchor);
-            let least = if is_last_resort { 0 } else { NEWEST_MIN };
+            let least = if is_last_resort { 0 } else { NEWEST_MIN.min(content.end - first) };
             let free = if islands > 0 && is_last_resort { 0 } else { spare + u64::from(slots > 3) };
-            for newest in (least..=(slots + 2).min(content.end.saturating_sub(1))).rev() {
+            for newest in (least..=(slots + 2).min(content.end.saturating_sub(first.max(1)))).rev() {
                 if row.fill(content, content.end - newest, &content.anchors[..islands], free) {
                     return row;
                 }
@@ -137,11 +167,49 @@ impl Row {
         Row { area, end, scale: Some(area.width / range.max(1) as f32), ..Row::default() }
     }
 
+    /// Puts each offset into its column, and folds those that have scrolled out. Returns whether that is possible.
+    fn follow(&mut self, content: &Content, columns: &Columns) -> bool {
+        let gap = gap(self.width);
+        let narrow = self.width.min(MARKER_WIDTH);
+        let width_of = |column: usize| if columns.is_narrow.get(column) == Some(&true) { narrow } else { self.width };
+        let fold = fold_width(self.area.width, &(0..columns.final_end), columns.final_end);
+        let left = |start: usize| self.area.x + if start > 0 || columns.has_earlier { fold + gap } else { 0.0 };
+        let fits = |range: Range<usize>| {
+            left(range.start) + range.map(|column| width_of(column) + gap).sum::<f32>() - gap <= self.area.right() + 0.5
+        };
+        let start = match columns.needed {
+            Some(needed) => {
+                (needed.saturating_sub(SLOTS_MAX as usize)..needed.max(1)).find(|start| fits(*start..needed))
+            }
+            None => fits(0..columns.is_narrow.len()).then_some(0),
+        };
+        let Some(start) = start else { return false };
+        let first = columns.first + columns.places.partition_point(|column| *column < start) as u64;
+        if is_anchor_before(content, first) {
+            return false;
+        }
+
+        // Every column in sight holds an offset, is still free, or stays empty in this row.
+        self.cells.extend((first > 0).then_some((Cell::Fold(0..first), Area { width: fold, ..self.area })));
+        let mut x = left(start);
+        for column in (start..start + SLOTS_MAX as usize).take_while(|column| fits(start..column + 1)) {
+            let area = Area { x, width: width_of(column), ..self.area };
+            x = area.right() + gap;
+            self.columns.push((column, area));
+            match columns.places.binary_search(&column) {
+                Ok(index) => self.cells.push((Cell::Offset(columns.first + index as u64), area)),
+                Err(_) if column >= columns.next => self.cells.push((Cell::Free, area)),
+                Err(_) => {}
+            }
+        }
+        true
+    }
+
     /// Lays out the offsets from `first` on, and those of `anchors` before them. Returns whether that leaves `free`
     /// places.
     fn fill(&mut self, content: &Content, first: u64, anchors: &[u64], free: u64) -> bool {
         let mut islands = Vec::from_iter(anchors.iter().copied().filter(|offset| *offset < first));
-        islands.sort_by_cached_key(|offset| *offset);
+        islands.order_by_key(|offset| *offset);
         islands.dedup();
 
         self.cells.clear();
@@ -174,9 +242,9 @@ impl Row {
         self.cells.push((cell, Area { x: self.next_x(), width, ..self.area }));
     }
 
-    /// The place of a column, whatever stands in it.
-    pub fn column(&self, index: u64) -> Area {
-        Area { x: self.area.x + (self.width + gap(self.width)) * index as f32, width: self.width, ..self.area }
+    /// The place of some columns, as far as they are in sight.
+    pub fn across(&self, columns: Range<usize>) -> Option<Area> {
+        self.columns.iter().filter(|(own, _)| columns.contains(own)).map(|(_, area)| *area).reduce(Area::union)
     }
 
     /// The offsets that have a slot of their own.
@@ -252,6 +320,20 @@ mod tests {
         let kept =
             [Cell::Fold(0..20), Cell::Offset(20), Cell::Fold(21..88), Cell::Offset(88), Cell::Offset(89), Cell::Free];
         assert_eq!(cells(260.0, &content), kept);
+    }
+
+    #[test]
+    fn rows_with_columns_scroll_together_and_keep_their_markers_aligned() {
+        let row = |places: &[usize]| {
+            let is_narrow = vec![false, false, true, false, true];
+            let columns =
+                Columns { places: places.to_vec(), next: 5, is_narrow, needed: Some(5), ..Columns::default() };
+            let content = Content { end: places.len() as u64, columns: Some(columns), ..Content::default() };
+            Row::new(Area::new(0.0, 0.0, 220.0, 44.0), 60.0, &content)
+        };
+        let [long, short] = [row(&[0, 1, 2, 3, 4]), row(&[0, 2, 4])];
+        assert_eq!([&long.cells[0].0, &short.cells[0].0], [&Cell::Fold(0..2), &Cell::Fold(0..1)]);
+        assert_eq!([long.place(2), long.place(4)], [short.place(1), short.place(2)]);
     }
 
     #[test]

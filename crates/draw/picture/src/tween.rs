@@ -4,7 +4,6 @@ mod controls;
 mod morph;
 mod schedule;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::geometry::{Point, along, mix};
@@ -58,7 +57,7 @@ impl Tween {
     /// Pairs the items by id.
     pub fn new(from: Rc<Picture>, to: Rc<Picture>) -> Tween {
         // Find the earlier version of each item in the second picture.
-        let places = BTreeMap::from_iter(to.items.iter().enumerate().map(|(place, item)| (&*item.id, place)));
+        let places = ordering::map(to.items.iter().enumerate().map(|(place, item)| (&*item.id, place)));
         let mut before: Vec<Option<&Rc<Item>>> = vec![None; to.items.len()];
         // Items that leave keep their place in the painting order: after the item that they followed.
         let mut leaving: Vec<Vec<&Rc<Item>>> = vec![Vec::new(); to.items.len() + 1];

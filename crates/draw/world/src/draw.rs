@@ -11,6 +11,7 @@ mod wires;
 use picture::{Area, Picture};
 
 use crate::{PlacedLane, Plan};
+pub use clients::draw_wait;
 pub use records::{Content, Entry, Origin};
 
 impl Plan<'_> {

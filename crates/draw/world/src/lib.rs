@@ -7,6 +7,6 @@ mod draw;
 mod plan;
 mod things;
 
-pub use draw::{Content, Entry, Origin};
-pub use plan::{PlacedLane, Plan};
+pub use draw::{Content, Entry, Origin, draw_wait};
+pub use plan::{BAND_TITLE, PlacedLane, Plan};
 pub use things::*;

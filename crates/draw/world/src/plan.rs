@@ -17,7 +17,7 @@ use crowd::{Crowd, PlacedClient};
 use draft::Draft;
 pub(crate) use routes::Bearing;
 use style::{Legibility, Style};
-pub use topics::PlacedLane;
+pub use topics::{BAND_TITLE, PlacedLane};
 use topics::{PlacedTopic, Stack};
 
 /// A picture asks for no more height than this, as long as it then folds nothing.
@@ -77,6 +77,11 @@ impl<'a> Plan<'a> {
     pub fn avatar(&self, id: &str) -> Option<Area> {
         let block = &self.client(id)?.block;
         Some(Area::around(block.center, 2.0 * block.radius, 2.0 * block.radius))
+    }
+
+    /// The room for bands across the lanes of this lane's topic, from the top of their titles on.
+    pub fn bands(&self, lane: &PlacedLane<'_>) -> Area {
+        self.topic(lane.topic).map_or(lane.area, |topic| topic.bands)
     }
 
     /// The size of a record.

@@ -27,12 +27,74 @@ pub struct World {
     pub has_controls: bool,
     /// Whether a task depends on the buttons of the clients, which then stay however little room there is.
     pub needs_buttons: bool,
+    /// Whether a lane rejects a record at any time, which then needs room on its wire.
+    pub has_rejections: bool,
     /// Whether the picture folds lanes that stay empty rather than grow for them.
     pub spares_empty_lanes: bool,
     /// Whether it stands beside a picture of another run, and must have the same layout whatever its logs hold.
     pub is_compared: bool,
     /// The height below everything else that the view draws in itself, if it can be spared.
     pub footer: f32,
+    /// The same if the lanes are short of room.
+    pub low_footer: f32,
+    /// Whether lanes and clients are folded to keep the footer.
+    pub needs_footer: bool,
+}
+
+impl World {
+    /// Stacks the lanes of some topics without any frame, in the place of the first. Each lane keeps its key.
+    pub fn stack(&mut self, places: &[usize]) {
+        let Some(&first) = places.iter().min() else { return };
+        let new_place = |old: usize| match places.contains(&old) {
+            true => first,
+            false => old - places.iter().filter(|place| **place != first && **place < old).count(),
+        };
+
+        // The lanes take over the names of their topics.
+        let mut topics: Vec<Topic> = Vec::new();
+        for (place, mut topic) in std::mem::take(&mut self.topics).into_iter().enumerate() {
+            if places.contains(&place) {
+                for lane in &mut topic.lanes {
+                    lane.item.names.extend(topic.item.names.iter().cloned());
+                    lane.item.parent = None;
+                }
+                topic = Topic { item: Item::new(format!("lanes:{}", topic.name)), frame: None, is_bare: true, ..topic };
+            }
+            match topics.get_mut(new_place(place)) {
+                Some(stack) => stack.lanes.append(&mut topic.lanes),
+                None => topics.push(topic),
+            }
+        }
+        self.topics = topics;
+
+        for group in &mut self.groups {
+            for used in [&mut group.reads, &mut group.writes] {
+                *used = (0..self.topics.len()).filter(|new| used.iter().any(|old| new_place(*old) == *new)).collect();
+            }
+            for client in &mut group.members {
+                for mut connection in std::mem::take(&mut client.connections) {
+                    connection.topic = new_place(connection.topic);
+                    let is_same = |other: &&mut Connection| {
+                        (other.topic, other.is_writing) == (connection.topic, connection.is_writing)
+                    };
+                    match client.connections.iter_mut().find(is_same) {
+                        Some(other) => other.lanes.append(&mut connection.lanes),
+                        None => client.connections.push(connection),
+                    }
+                }
+            }
+        }
+    }
+
+    pub fn lanes_mut(&mut self) -> impl Iterator<Item = &mut Lane> {
+        self.topics.iter_mut().flat_map(|topic| &mut topic.lanes)
+    }
+
+    /// The client that has this name among those for captions.
+    pub fn client_mut(&mut self, name: &str) -> Option<&mut Client> {
+        let mut clients = self.groups.iter_mut().flat_map(|group| &mut group.members);
+        clients.find(|client| client.item.tone_as(name).is_some())
+    }
 }
 
 /// What all records of a picture have to show. They share one size.
@@ -73,6 +135,10 @@ pub struct Topic {
     pub name: String,
     /// `None` while nothing may show that the topic will exist.
     pub frame: Option<Frame>,
+    /// It has no frame at any time, and needs no room for a title.
+    pub is_bare: bool,
+    /// Whether the view draws bands across its lanes, which need a row for their titles.
+    pub has_bands: bool,
     /// For the right end of its title's line, the most important first.
     pub controls: Vec<Control>,
     pub badge: Option<(Item, Status)>,
@@ -82,7 +148,9 @@ pub struct Topic {
 #[derive(Clone, Debug)]
 pub struct Lane {
     pub item: Item,
-    pub number: u32,
+    pub key: LaneKey,
+    /// What a focus calls it.
+    pub name: String,
     pub rank: Rank,
     /// `None` while it only reserves its room.
     pub state: Option<lane::State>,
@@ -98,6 +166,8 @@ pub struct Lane {
     pub has_note: bool,
     /// The style of the record that is on its way here.
     pub awaited: Option<KeyStyle>,
+    /// What stands above some offsets instead of their numbers. Each has its wordings, the longest first.
+    pub headings: Vec<(u64, Vec<String>)>,
     /// In the order of their offsets.
     pub marks: Vec<Mark>,
     pub limits: Vec<Limit>,
@@ -146,8 +216,12 @@ pub struct Group {
     /// The most tags that a member has at any time, and the longest name on them.
     pub tag_count: usize,
     pub widest_tag: String,
-    /// Whether its members show the records that they have read.
-    pub holds_records: bool,
+    /// How many of the records that they have read its members show.
+    pub held_count: usize,
+    /// Whether those stay in sight when there is only a line for the rest of each member.
+    pub needs_copies: bool,
+    /// A status that has to be readable in one line.
+    pub widest_status: String,
 }
 
 #[derive(Clone, Debug)]
@@ -196,6 +270,12 @@ impl Client {
             connections: Vec::new(),
         }
     }
+
+    /// Removes its buttons and its menu, in a view whose question is not about it.
+    pub fn take_actions(&mut self) {
+        self.buttons.clear();
+        self.item.menu.clear();
+    }
 }
 
 /// A countdown, which takes the place of a status.
@@ -219,7 +299,7 @@ pub struct Tag {
     pub source: Option<String>,
 }
 
-/// A lane, by the place of its topic in [`World::topics`] and its number.
+/// A lane, by the place of its topic among those in view and its number.
 pub type LaneKey = (usize, u32);
 
 /// A record that a consumer has read.
@@ -260,7 +340,7 @@ pub struct Connection {
     pub is_writing: bool,
     /// What is drawn if there is no wire for each lane.
     pub whole: Wire,
-    pub lanes: Vec<(u32, Wire)>,
+    pub lanes: Vec<(LaneKey, Wire)>,
 }
 
 #[derive(Clone, Debug)]

@@ -62,7 +62,7 @@ pub static VIEWS: [View; 15] = [
     view(
         "transaction transactions",
         "calls coordinator-log epochs offsets brokers timeout pending ids rates",
-        "calls coordinator-log epochs offsets brokers timeout pending ids",
+        "timeout",
         &[],
     ),
     view(
@@ -81,9 +81,9 @@ pub static VIEWS: [View; 15] = [
     ),
     view("storage", "indexes figures zones table", "indexes zones", &[("find", OFFSET)]),
     view("buffer", "chart", "chart", &[]),
-    view("pipeline", "epochs", "", &[]),
+    view("pipeline", "epochs steps", "", &[]),
     view("sizing", "need batches brokers", "need", SIZING),
-    view("consumer", "heartbeats deadline callbacks", "heartbeats deadline callbacks", &[]),
+    view("consumer", "heartbeats deadline callbacks history ledger", "", &[]),
     view("overview", "offsets replicas record-offsets values hashing followers last-read positions", "", &[]),
 ];
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use engine::Time;
 use engine::downtime::{DowntimeTracker, OwnershipSpan};
 use engine::event::{Name, TopicPartition};
+use ordering::Order;
 
 pub use crate::split_keys::comparison::{Keys, MovedKey};
 
@@ -55,6 +56,6 @@ impl Owners {
 fn owned_at<'a>(tracker: &'a DowntimeTracker, group: &str, time: Time) -> Vec<&'a OwnershipSpan> {
     let holds = |span: &&OwnershipSpan| span.owner.is_some() && span.from <= time && span.to.is_none_or(|to| time < to);
     let mut spans = Vec::from_iter(tracker.spans(group).filter(holds));
-    spans.sort_by(|one, other| one.partition.cmp(&other.partition));
+    spans.order_by(|one, other| one.partition.cmp(&other.partition));
     spans
 }

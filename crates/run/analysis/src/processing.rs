@@ -9,6 +9,7 @@ use engine::event::{Name, TopicPartition};
 use engine::group::GroupType;
 use engine::simulation::evidence::Evidence;
 use engine::snapshot::{ConsumerSnapshot, ConsumerState};
+use ordering::Order;
 
 use crate::Find;
 pub use batch::{Held, ProcessingState, batch_of, batch_size, state_of};
@@ -52,7 +53,7 @@ pub fn partitions(snapshot: &Snapshot, group: &str) -> Vec<TopicPartition> {
         let numbers = topic.partitions.iter().map(|state| state.partition);
         partitions.extend(numbers.map(|partition| TopicPartition { topic: topic.name.clone(), partition }));
     }
-    partitions.sort();
+    partitions.order();
     partitions.dedup();
     partitions
 }

@@ -8,6 +8,7 @@ use engine::scenario::Brokers;
 use engine::snapshot::{BrokerSnapshot, BrokerState, LogRecord, PartitionSnapshot, ReplicaSnapshot, TopicSnapshot};
 use engine::{Event, EventKind, NodeId, Snapshot};
 use messages::trn;
+use ordering::Order;
 
 use crate::topics::focused_topic;
 use crate::{Find, RunState, Scene, health};
@@ -174,7 +175,7 @@ impl<'a> Replication<'a> {
         };
         let has_row = |id: u32| is_listed(id) || state.is_some_and(|it| it.replicas.contains(&id));
         let mut replicas: Vec<_> = snapshot.brokers.iter().filter(|broker| has_row(broker.id)).map(replica).collect();
-        replicas.sort_by_cached_key(|replica| replica.id);
+        replicas.order_by_key(|replica| replica.id);
 
         // The offsets are the leader's or, without a leader, the highest of any replica.
         let highest = |of: fn(&ReplicaSnapshot) -> u64| leader.map(of).or(logs.iter().map(of).max()).unwrap_or(0);
@@ -247,7 +248,7 @@ impl<'a> Replication<'a> {
     /// The ids of the replicas that pass a test.
     pub fn ids(&self, test: impl Fn(&Replica<'a>) -> bool) -> Vec<u32> {
         let mut ids = Vec::from_iter(self.replicas.iter().filter(|it| test(it)).map(|it| it.id));
-        ids.sort();
+        ids.order();
         ids
     }
 

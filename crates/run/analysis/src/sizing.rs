@@ -6,6 +6,7 @@ use engine::snapshot::{BrokerState, ClientProcess, PartitionSnapshot, TopicSnaps
 use engine::{Duration, Event, EventKind};
 use moves::actions::{self, Starts};
 use moves::variation;
+use ordering::Order;
 
 use crate::{Find, RunState, Scene};
 
@@ -264,6 +265,6 @@ fn groups(run: RunState<'_>, starts: &Starts, topic: &str) -> Vec<Group> {
             None => groups.push(Group { name: name.clone(), processing, members }),
         }
     }
-    groups.sort_by_cached_key(|group| u64::MAX - group.processing);
+    groups.order_by_key(|group| u64::MAX - group.processing);
     groups
 }

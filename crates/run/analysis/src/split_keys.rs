@@ -6,6 +6,7 @@ mod index;
 use std::rc::Rc;
 
 use engine::event::{Record, TopicPartition};
+use ordering::Order;
 use run_stats::Route;
 
 use index::{Key, Stored};
@@ -98,7 +99,7 @@ impl SplitKey {
     /// Describes a split key. Also returns the event sequence number and offset of the record that caused the split.
     fn new(key: &Key) -> ((u64, u64), SplitKey) {
         let mut logs: Vec<&[Stored]> = key.by_partition.iter().map(Vec::as_slice).collect();
-        logs.sort_by_key(|records| (records[0].appended, records[0].partition));
+        logs.order_by_key(|records| (records[0].appended, records[0].partition));
         let place = |records: &&[Stored]| Place {
             partition: records[0].partition,
             first_offset: records[0].offset,
@@ -118,7 +119,7 @@ impl SplitKey {
 fn first_move<'a>(logs: &[&'a [Stored]]) -> Option<[&'a Stored; 2]> {
     let is_routed = |record: &Stored| record.route != Route::ByHand;
     let mut routed: Vec<&[Stored]> = logs.iter().filter_map(|it| Some(&it[it.iter().position(is_routed)?..])).collect();
-    routed.sort_by_cached_key(|records| records[0].appended);
+    routed.order_by_key(|records| records[0].appended);
     let [home, [moved, ..], ..] = routed[..] else { return None };
     let earlier = &home[..home.partition_point(|record| record.appended <= moved.appended)];
     Some([earlier.iter().rfind(|record| is_routed(record))?, moved])

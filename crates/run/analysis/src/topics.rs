@@ -7,6 +7,7 @@ use engine::event::TopicPartition;
 use engine::snapshot::{ConsumerSnapshot, LogRecord, PartitionSnapshot, ProducerSnapshot};
 use engine::{Scenario, Snapshot, pipeline};
 use messages::tr;
+use ordering::Order;
 
 use crate::find::Find;
 use crate::scene::{RunState, Scene};
@@ -101,7 +102,7 @@ pub fn in_view<'a>(
     used.extend(consumers.flat_map(reads).map(|(topic, _)| topic));
     used.extend(focused);
     let mut names: Vec<&str> = snapshot.user_topics().map(|topic| &*topic.name).collect();
-    names.sort_by_cached_key(|name| !used.contains(name));
+    names.order_by_key(|name| !used.contains(name));
 
     let partitions: usize = snapshot.user_topics().map(|topic| topic.partitions.len()).sum();
     if names.len() > TOGETHER_MAX.0 || partitions > TOGETHER_MAX.1 {

@@ -4,12 +4,13 @@ pub mod deliveries;
 pub mod rates;
 pub mod uneven;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use engine::event::{Api, MessageView, Name, TopicPartition};
 use engine::snapshot::{Fate, LogRecord, PartitionSnapshot, ProducerSnapshot, TransactionSnapshot};
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{EventKind, KafkaError, Scenario, Snapshot};
+use ordering::Order;
 
 use crate::find::Find;
 use crate::scene::{RunState, Scene};
@@ -111,7 +112,7 @@ pub fn latest_first<'a>(run: RunState<'a>, focus: Option<&str>) -> Vec<&'a Trans
     let chosen = focused(run.snapshot, focus);
     let is_shown = |known: &&TransactionSnapshot| chosen.is_none_or(|one| id_of(one) == Some(&known.transactional_id));
     let mut all = Vec::from_iter(run.snapshot.transactions.iter().filter(is_shown));
-    all.sort_by_cached_key(|known| std::cmp::Reverse(changed.get(&known.transactional_id).copied()));
+    all.order_by_key(|known| std::cmp::Reverse(changed.get(&known.transactional_id).copied()));
     all
 }
 
@@ -152,8 +153,8 @@ impl<'a> Log<'a> {
     pub fn written(scene: &Scene<'a>) -> Vec<Log<'a>> {
         let snapshot = scene.run().snapshot;
         let producers = main_producers(scene);
-        let names = BTreeSet::from_iter(producers.iter().map(|one| &*one.name));
-        let ids = BTreeSet::from_iter(producers.iter().filter_map(|one| one.producer_id));
+        let names = ordering::set(producers.iter().map(|one| &*one.name));
+        let ids = ordering::set(producers.iter().filter_map(|one| one.producer_id));
         let is_written = |state: &PartitionSnapshot| {
             state.producers.iter().any(|known| ids.contains(&known.producer_id))
                 || state.records.iter().any(|entry| names.contains(&*entry.record.producer))

@@ -1,7 +1,5 @@
 //! Queries about brokers, replicas and racks.
 
-use std::collections::BTreeSet;
-
 use engine::Duration;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 
@@ -27,7 +25,7 @@ pub fn complete_replicas(run: QueryInput<'_>, partition: &str) -> Option<usize> 
 
 /// A partition's ISR, sorted by broker id.
 pub fn in_sync(run: QueryInput<'_>, partition: &str) -> Option<Vec<u32>> {
-    Some(BTreeSet::from_iter(state::partition(run.snapshot, partition)?.isr.iter().copied()).into_iter().collect())
+    Some(ordering::set(state::partition(run.snapshot, partition)?.isr.iter().copied()).into_iter().collect())
 }
 
 /// Counts the partitions of a topic that have no leader, or an ISR below `min.insync.replicas`.
@@ -40,7 +38,7 @@ pub fn unwritable(run: QueryInput<'_>, topic: &str) -> Option<usize> {
 /// The fewest racks that any partition of a topic has replicas in.
 pub fn fewest_racks(run: QueryInput<'_>, topic: &str) -> Option<usize> {
     let count = |partition: &PartitionSnapshot| {
-        BTreeSet::from_iter(partition.replicas.iter().filter_map(|id| broker(run, *id)?.rack.as_deref())).len()
+        ordering::set(partition.replicas.iter().filter_map(|id| broker(run, *id)?.rack.as_deref())).len()
     };
     state::topic(run.snapshot, topic)?.partitions.iter().map(count).min()
 }

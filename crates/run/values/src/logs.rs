@@ -1,9 +1,10 @@
 //! Queries about what logs hold: their records, how long those are retained, and their files.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
 use engine::{Duration, EventKind, Time};
+use ordering::Order;
 
 use crate::records::{has_key, key_of};
 use crate::{Fraction, QueryInput, Source, state};
@@ -70,7 +71,7 @@ pub fn live_values<'a>(run: QueryInput<'a>, topic: &str, key: Option<&str>) -> O
         let asked = latest.into_iter().filter(|(known, _)| key.is_none_or(|key| key == *known));
         values.extend(asked.filter_map(|(_, value)| value));
     }
-    values.sort();
+    values.order();
     Some(values)
 }
 
@@ -78,7 +79,7 @@ pub fn live_values<'a>(run: QueryInput<'a>, topic: &str, key: Option<&str>) -> O
 pub fn split_keys(run: QueryInput<'_>, topic: &str) -> Option<usize> {
     let topic = state::topic(run.snapshot, topic)?;
     let has = |partition: &PartitionSnapshot, key| partition.records.iter().any(|entry| key_of(&entry.record) == key);
-    let keys = BTreeSet::from_iter(entries(topic).map(|entry| key_of(&entry.record))).into_iter();
+    let keys = ordering::set(entries(topic).map(|entry| key_of(&entry.record))).into_iter();
     Some(keys.filter(|key| topic.partitions.iter().filter(|partition| has(partition, *key)).count() > 1).count())
 }
 

@@ -1,6 +1,5 @@
 //! Queries that follow records from the producer to the consumer.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use engine::event::{Record, TopicPartition};
@@ -129,8 +128,8 @@ pub fn lost(run: QueryInput<'_>, topic: &str) -> Option<u64> {
 /// Counts the keys whose `send()` failed and that never reached a topic.
 pub fn dropped(run: QueryInput<'_>, topic: &str) -> Option<usize> {
     let entries = state::topic(run.snapshot, topic)?.partitions.iter().flat_map(|partition| &partition.records);
-    let failed = BTreeSet::from_iter(failures(run).flat_map(|(_, _, records)| records).map(|record| key_of(record)));
-    Some(failed.difference(&BTreeSet::from_iter(entries.map(|entry| key_of(&entry.record)))).count())
+    let failed = ordering::set(failures(run).flat_map(|(_, _, records)| records).map(|record| key_of(record)));
+    Some(failed.difference(&ordering::set(entries.map(|entry| key_of(&entry.record)))).count())
 }
 
 /// Counts the keys for which a consumer did not receive exactly what a producer sent, in order.
@@ -140,6 +139,6 @@ pub fn garbled(run: QueryInput<'_>, producer: &str, consumer: &str) -> usize {
     let values = |records: &[&Record], key: &str| -> Vec<_> {
         records.iter().filter(|record| key_of(record) == key).map(|record| record.value.clone()).collect()
     };
-    let keys = BTreeSet::from_iter(sent.iter().map(|record| key_of(record)));
+    let keys = ordering::set(sent.iter().map(|record| key_of(record)));
     keys.into_iter().filter(|key| values(&sent, key) != values(&received, key)).count()
 }

@@ -11,6 +11,7 @@ use keymap::{Controls, Headline, KeyMap, Overlay};
 use messages::{tr, trn};
 use moves::actions;
 use moves::actions::Verb;
+use ordering::Order;
 use picture::{Action, Area, ControlKind, Item, ItemId, Narration, Picture, Segment, Text, Tone, ViewChange, marks};
 use viewkit::buttons::is_listed;
 use viewkit::layout::Attention;
@@ -155,7 +156,7 @@ impl Overlay for RunOverlay<'_> {
         }
         let run = self.input.run();
         let producer = run.snapshot.producers.iter().rfind(|producer| &*producer.name == self.source.name);
-        let wait = producer.and_then(|it| crate::topic::metadata_refresh(run, it, &Topic::new(run, self.source.topic)));
+        let wait = producer.and_then(|it| flow::waits::metadata_refresh(run, it, &Topic::new(run, self.source.topic)));
         let Some(wait) = wait else { return line };
         let (area, rest) = line.split_right((line.width * 0.36).clamp(130.0, 320.0), gap::LARGE);
         wait.draw(picture, self.input, area.inset(0.0, -3.0));
@@ -201,7 +202,7 @@ fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Ke
     let ranked =
         map.keys.iter().enumerate().filter_map(|(place, key)| Some((attention.rank(&ItemId::key(&key.text))?, place)));
     let mut attended = Vec::from_iter(ranked);
-    attended.sort();
+    attended.order();
     KeyMap {
         attended: attended.into_iter().map(|(_, place)| map.keys[place].text.clone()).collect(),
         controls,
@@ -264,7 +265,7 @@ fn growth(input: &Input<'_>, source: &Source<'_>) -> Option<Action> {
 fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) {
     let others = |name: fn(&Source<'_>) -> String| {
         let mut names: Vec<String> = sources.iter().filter(|other| other.has_keys).map(name).collect();
-        names.sort();
+        names.order();
         names.dedup();
         names.retain(|other| *other != name(source));
         let entry = |name: String| {

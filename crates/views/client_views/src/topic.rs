@@ -8,56 +8,33 @@
 //! which they were read. `offset:N` outlines that offset in every log. A selected partition or broker is highlighted
 //! together with its replicas.
 //!
-//! Item names: `topic:T`, `partition:T-N`, `key:K`, `keyless`, `offset:N`, `marker:T-N`, `next:T-N` (the place of the
-//! next record), `deleted:T-N`, `producer:NAME`, `consumer:NAME`, `group:G`, `position:CONSUMER`, `committed:GROUP`,
-//! `broker:N`, `rack:NAME`, `duplicates:T` (those that an application has written), and `skipped`, `duplicates`,
-//! `locked`, `split` and `open` for records in those states. The focus, the selection or a layer can add `lag`,
-//! `received`, `hash`, `lso`, `watermark`, `log-start` and `log-end`. A comparison with another run adds `rerouted`,
-//! `before` and `reassigned`.
+//! The items have the names of [`flow`]. A share group adds `locked`, a selection `received`, and the overview `hash`.
 
-mod attention;
-mod backlog;
 mod beats;
 mod blank;
-mod bookmarks;
-mod brokers;
-mod client_topics;
-mod consumer_status;
-mod consumers;
 mod controls;
 mod follow;
 mod hashing;
 mod in_view;
-mod incidents;
-mod lanes;
 mod layers;
-mod links;
 mod milestones;
-mod model;
-mod moved;
 mod notes;
-mod on_demand;
-mod producer_status;
-mod producers;
-mod records;
+mod overview;
+mod producer_controls;
 mod scale;
 mod shares;
-mod spans;
 mod summary;
-mod tags;
-mod waits;
-mod words;
 
-use attention::Attention;
-use layers::{BACKLOG, FOLLOWERS, HASH_STEPS, LAST_READ, Layers, POSITIONS, RECORD_OFFSETS, VALUES};
+use analysis::followed::Followed;
+use flow::{Layers, Model};
+use in_view::names_in_view;
+pub use layers::OVERVIEW_LAYERS;
+use layers::{BACKLOG, POSITIONS, VALUES};
 use messages::tr;
-use model::{Model, names_in_view};
 use moves::variation;
 use picture::{Control, Picture};
-pub(crate) use producer_status::{is_running, missed_response, offers as producer_offers, status as producer_status};
-use viewkit::logs::RecordIds;
+use viewkit::logs::{Log, RecordIds};
 use viewkit::{Definition, Input, header, switches};
-pub(crate) use waits::metadata_refresh;
 use world::{Plan, World};
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
@@ -65,35 +42,50 @@ pub const LESSON_LAYERS: &[&str] = {
     let [producer, consumer, record, topic, partition, lag] = viewkit::terms::LAYERS;
     &["split-keys", VALUES, BACKLOG, POSITIONS, producer, consumer, record, topic, partition, lag]
 };
-pub const OVERVIEW_LAYERS: &[&str] =
-    &["offsets", "replicas", RECORD_OFFSETS, VALUES, HASH_STEPS, FOLLOWERS, LAST_READ, POSITIONS];
 
 pub const DEFINITION: Definition = Definition {
-    keeps: beats::keeps,
-    beats: |trace| beats::beats(trace, Layers::of_topic(trace.subject)),
+    keeps: flow::keeps,
+    beats: |trace| beats::beats(trace, layers::of_topic(trace.subject)),
     has_clock: false,
     section: &values::views::topic::SECTION,
-    draw: |input| draw(input, Layers::of_topic(input.subject), commit_switch(input), LAYERS),
-    measure: |input| {
-        let switch = commit_switch(input).or_else(|| header::details(input, LAYERS));
-        measure(input, Layers::of_topic(input.subject), switch.is_some())
-    },
+    draw: |input| draw(input, layers::of_topic(input.subject), &TOPIC, commit_switch(input), LAYERS),
+    measure: |input| measure(input, &TOPIC, commit_switch(input).or_else(|| header::details(input, LAYERS))),
 };
 
 pub const OVERVIEW: Definition = Definition {
-    beats: |trace| beats::beats(trace, Layers::of_overview(trace.subject)),
+    beats: |trace| beats::beats(trace, layers::of_overview(trace.subject)),
     section: &values::views::overview::SECTION,
-    draw: |input| draw(input, Layers::of_overview(input.subject), None, overview_details(input)),
-    measure: |input| {
-        let switch = header::details(input, overview_details(input));
-        measure(input, Layers::of_overview(input.subject), switch.is_some())
-    },
+    draw: |input| draw(input, layers::of_overview(input.subject), &overview::VARIANT, None, overview::details(input)),
+    measure: |input| measure(input, &overview::VARIANT, header::details(input, overview::details(input))),
     ..DEFINITION
 };
 
-/// The layers that the overview's Details switch stands for. A phone has no row to spare for that switch.
-fn overview_details(input: &Input<'_>) -> &'static [&'static str] {
-    if input.size.is_narrow() { &[] } else { OVERVIEW_LAYERS }
+/// The steps in which the `topic` view and the overview differ.
+struct Variant {
+    /// Returns `None` without a topic.
+    model: for<'a> fn(&Input<'a>) -> Option<Model<'a>>,
+    amend: fn(&Model<'_>, &mut World),
+    draw_marks: fn(&mut Picture, &Model<'_>, &Plan<'_>),
+}
+
+const TOPIC: Variant = Variant { model, amend, draw_marks: |picture, model, plan| follow::draw(picture, model, plan) };
+
+fn model<'a>(input: &Input<'a>) -> Option<Model<'a>> {
+    let run = input.run();
+    let layers = layers::of_topic(input.subject);
+    let names = names_in_view(input, layers);
+    let mut model = Model::new(input, layers, &names)?;
+    model.followed = Followed::new(run.present(), &input.subject.viewpoint(), &names, run.future);
+    model.is_scaled = scale::is_wanted(&model);
+    Some(model)
+}
+
+fn amend(model: &Model<'_>, world: &mut World) {
+    let lanes = world.topics.iter().flat_map(|topic| &topic.lanes).filter(|lane| lane.rank.is_some());
+    world.tiles.scale = model.is_scaled.then(|| scale::range(lanes.map(|lane| &lane.content)));
+    world.footer = follow::rows_height(model);
+    world.low_footer = world.footer;
+    world.needs_footer = true;
 }
 
 fn commit_switch(input: &Input<'_>) -> Option<Control> {
@@ -106,65 +98,60 @@ fn commit_switch(input: &Input<'_>) -> Option<Control> {
     switches::choice(input, "commit", tr!("Offset commits"), &values, &current?)
 }
 
-fn draw(input: &Input<'_>, layers: Layers, switch: Option<Control>, details: &[&str]) -> Picture {
-    let height = |input: &Input<'_>| body_height(input, layers).unwrap_or_default();
+fn draw(input: &Input<'_>, layers: Layers, variant: &Variant, switch: Option<Control>, details: &[&str]) -> Picture {
+    let height = |input: &Input<'_>| body_height(input, variant).unwrap_or_default();
     let is_drawn = |topic: &str| names_in_view(input, layers).contains(&topic);
-    let body = |input: &Input<'_>| viewkit::moved::above_strip(input, &is_drawn, &height, &|input| body(input, layers));
-    header::above(input, Vec::from_iter(switch), details, &body)
+    let body = |input: &Input<'_>| match (variant.model)(input) {
+        Some(model) => body(&model, variant),
+        None => blank::draw(input, layers),
+    };
+    let with_strip = |input: &Input<'_>| viewkit::moved::above_strip(input, &is_drawn, &height, &body);
+    header::above(input, Vec::from_iter(switch), details, &with_strip)
 }
 
-fn measure(input: &Input<'_>, layers: Layers, has_switches: bool) -> f32 {
-    let with_header = |body| header::measure(input, viewkit::moved::measure_strip(input, body), has_switches);
-    body_height(input, layers).map_or(viewkit::SIZE_MIN.height, with_header)
+fn measure(input: &Input<'_>, variant: &Variant, switch: Option<Control>) -> f32 {
+    let with_header = |body| header::measure(input, viewkit::moved::measure_strip(input, body), switch.is_some());
+    body_height(input, variant).map_or(viewkit::SIZE_MIN.height, with_header)
 }
 
-/// Returns `None` without a topic.
-fn body_height(input: &Input<'_>, layers: Layers) -> Option<f32> {
-    let model = Model::new(input, layers)?;
-    Some(Plan::measure(&describe(&model, &mut RecordIds::default()), input.size.width))
+fn body_height(input: &Input<'_>, variant: &Variant) -> Option<f32> {
+    let model = (variant.model)(input)?;
+    Some(Plan::measure(&describe(&model, variant, &mut RecordIds::default()), input.size.width))
 }
 
-/// What is true at this moment, as plain data.
-fn describe(model: &Model<'_>, ids: &mut RecordIds) -> World {
-    let attention = Attention::new(model);
-    let tenures = tags::Tenures::new(model);
-    let topics = lanes::topics(model, &attention, &tenures);
-    let mut groups = producers::groups(model, &attention, &topics, ids);
-    groups.extend(consumers::groups(model, &attention, &topics, &tenures, ids));
-    groups.extend(model.layers.on_demand.into_iter().flat_map(|code| (code.placeholders)(model)));
-    World {
-        tiles: records::tiles(model, &topics),
-        topics,
-        groups,
-        brokers: if brokers::matter(model) {
-            brokers::all(&model.input, model.layers, &model.topics)
-        } else {
-            Vec::new()
-        },
-        has_controls: model.input.subject.may_adjust("commands"),
-        spares_empty_lanes: model.layers.all_topics,
-        is_compared: !model.input.subject.titles.is_empty(),
-        needs_buttons: viewkit::buttons::are_limited(model.input.subject),
-        footer: follow::rows_height(model),
+fn describe(model: &Model<'_>, variant: &Variant, ids: &mut RecordIds) -> World {
+    let foldable = model.topics.iter().filter(|_| !model.layers.all_topics);
+    let used = Vec::from_iter(foldable.filter_map(|it| Some((it.name, crate::idle::unfolded(&model.input, it)?))));
+    let is_folded = |log: &Log<'_>| used.iter().any(|(topic, used)| *topic == log.topic && !used.contains(&log.number));
+    let mut world = flow::describe(model, ids, &is_folded);
+
+    for (place, topic) in world.topics.iter_mut().enumerate().filter(|(_, topic)| topic.frame.is_some()) {
+        (topic.item, topic.controls) = controls::of_topic(model, place, topic.item.clone());
     }
+    let first = &mut world.topics[0];
+    first.badge = first.badge.take().or_else(|| controls::other_topics(model));
+    for lane in world.lanes_mut().filter(|lane| lane.rank.is_some() && lane.exists) {
+        lane.has_note |= notes::has_note(model, &model.log(lane.key));
+    }
+    (variant.amend)(model, &mut world);
+    world
 }
 
 /// Draws the picture below the header.
-fn body(input: &Input<'_>, layers: Layers) -> Picture {
-    let Some(model) = &Model::new(input, layers) else { return blank::draw(input, layers) };
+fn body(model: &Model<'_>, variant: &Variant) -> Picture {
     let mut ids = RecordIds::default();
-    let world = describe(model, &mut ids);
-    let plan = &Plan::new(&world, input.size);
-
-    let mut picture = Picture::new(input.size);
+    let world = describe(model, variant, &mut ids);
+    let plan = &Plan::new(&world, model.input.size);
+    let mut picture = Picture::new(model.input.size);
     plan.draw_ground(&mut picture);
     if model.is_scaled {
         scale::draw(&mut picture, model, plan);
     }
-    plan.draw_records(&mut picture, &mut |lane, offset| records::entry(model, lane, offset, &mut ids));
+    flow::draw_records(&mut picture, model, plan, &mut ids, &|log, offset, entry| {
+        shares::mark(model, log, offset, entry)
+    });
     notes::draw(&mut picture, model, plan);
-    moved::draw(&mut picture, model, plan);
-    follow::draw(&mut picture, model, plan);
+    (variant.draw_marks)(&mut picture, model, plan);
     picture.summary = summary::describe(model);
     picture
 }

@@ -1,48 +1,34 @@
-//! The `consumer` view, which shows what each consumer has fetched, processed and committed.
+//! The `consumer` view, which shows what each member of a group has polled, processed and committed. Below the lanes,
+//! each member has a row with its copies of their records. The focus selects a group, consumer, topic or partition.
 //!
-//! The focus is the topic, client or other subject that the view is asked to show. A layer is an optional part of the
-//! picture. Lessons use item names to refer to parts of the picture.
-//!
-//! A polled batch moves from the log to the consumer, which must process it before the poll deadline. A table (the
-//! ledger) counts how often the group has processed each record. The focus selects a group, consumer, topic or
-//! partition.
-//!
-//! Layers: `heartbeats`, `callbacks` and `deadline`. The deadline is always shown for a consumer that will miss it.
-//!
-//! Item names: `topic:T`, `partition:T-N`, `key:K`, `consumer:NAME`, `position:NAME`, `committed:GROUP`, `batch`,
-//! `deadline`, `commit` (the time of the next commit), `heartbeats`, `callbacks`, `countdown` and `ledger`. Records are
-//! named `uncommitted`, `unprocessed` (committed but not processed), `duplicates` or `skipped`.
+//! Besides the names of [`flow`], a caption can use `batch`, `deadline`, `commit` (when the next commit is sent),
+//! `heartbeats`, `callbacks`, `countdown` and `ledger`, and for records `uncommitted` and `unprocessed`.
 
-mod batch;
 mod beats;
-mod buffer;
 mod calls;
-mod card;
 mod controls;
-mod flags;
+mod copies;
 mod history;
 mod lanes;
-mod layout;
-mod ledger;
 mod member;
 mod model;
-mod records;
+mod rows;
+mod status;
 mod steps;
 mod timers;
 
 use analysis::processing::group_in_focus;
 use messages::{sentences, tr, trn};
-use picture::{Item, ItemId, Picture, marks};
-use viewkit::{Definition, Font, Input, Run, header, shapes};
+use picture::{Picture, marks};
+use viewkit::logs::{self, RecordIds};
+use viewkit::{Definition, Input, Run, SIZE_MIN, header, names};
+use world::{Client, Plan, World};
 
 use crate::ownership::group_offer;
-use layout::Layout;
 use model::Model;
+use rows::Rows;
 
-pub const LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
-/// The other layers say what the picture is about, so only the author adds them.
-pub const SPARE_LAYERS: &[&str] = &[card::HEARTBEATS];
-
+pub const LAYERS: &[&str] = &[timers::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS, history::LAYER, rows::LEDGER];
 pub const DEFINITION: Definition = Definition {
     keeps: beats::keeps,
     beats: beats::beats,
@@ -53,12 +39,12 @@ pub const DEFINITION: Definition = Definition {
 };
 
 fn measure(input: &Input<'_>) -> f32 {
-    let Some(group) = group_in_focus(input.run().last, input.subject.focus.as_deref()) else {
-        return viewkit::SIZE_MIN.height;
-    };
+    let Some(group) = group_in_focus(input.run().last, input.subject.focus.as_deref()) else { return SIZE_MIN.height };
     let model = Model::new(*input, group);
+    let Some(flow) = shared_model(input, &model) else { return SIZE_MIN.height };
+    let (world, _) = describe(&model, &flow, &mut RecordIds::default());
     let has_switches = !controls::switches(&model).is_empty() || header::details(input, LAYERS).is_some();
-    header::measure(input, Layout::new(input.size, &model).preferred_height, has_switches)
+    header::measure(input, Plan::measure(&world, input.size.width), has_switches)
 }
 
 fn draw(input: &Input<'_>) -> Picture {
@@ -74,25 +60,48 @@ fn draw(input: &Input<'_>) -> Picture {
     header::above(&input, controls::switches(&model), LAYERS, &|input| body(input, &model))
 }
 
+/// The model of the lanes. `None` if the group reads no topic that exists.
+fn shared_model<'a>(input: &Input<'a>, model: &'a Model<'a>) -> Option<flow::Model<'a>> {
+    let topics = names::distinct(model.logs.iter().map(|log| &*log.partition.topic));
+    let layers = flow::Layers { commits: true, lag: true, producer_controls: true, ..flow::Layers::default() };
+    let mut flow = flow::Model::new(input, layers, &topics)?;
+    flow.keep_reader(model.group);
+    flow.producers.clear();
+    Some(flow)
+}
+
+/// Returns the lanes, and apart from them the consumers, which stand in the footer.
+fn describe(model: &Model<'_>, flow: &flow::Model<'_>, ids: &mut RecordIds) -> (World, Vec<Client>) {
+    let mut world = flow::describe(flow, ids, &|log| model.log(log).is_none());
+    let clients = std::mem::take(&mut world.groups).into_iter().flat_map(|group| group.members).collect();
+    let rows = Rows::new(model, flow.input.size);
+    lanes::amend(model, flow, &mut world, rows.is_inline);
+    [world.footer, world.low_footer] = rows.heights();
+    world.needs_footer = true;
+    (world, clients)
+}
+
 fn body(input: &Input<'_>, model: &Model<'_>) -> Picture {
+    let Some(flow) = &shared_model(input, model) else { return rows::without_lanes(input, model) };
+    let mut ids = RecordIds::default();
+    let (mut world, clients) = describe(model, flow, &mut ids);
+    let mut plan = Plan::new(&world, input.size);
+
+    // If the lanes leave no room for a row, the members are only counted.
+    if plan.footer.is_none() {
+        [world.footer, world.low_footer] = [rows::NOTE; 2];
+        plan = Plan::new(&world, input.size);
+    }
+    let plan = &plan;
     let mut picture = Picture::new(input.size);
-    let layout = Layout::new(input.size, model);
-    let (logs, members) = model.kept(layout.lanes.len(), layout.cards.len());
-    let lanes = Vec::from_iter(logs.iter().zip(&layout.lanes).map(|(log, area)| lanes::Lane::new(model, log, *area)));
-    for lane in &lanes {
-        lane.draw(&mut picture, model);
-        flags::draw(&mut picture, model, lane);
+    plan.draw_ground(&mut picture);
+    flow::draw_records(&mut picture, flow, plan, &mut ids, &|log, offset, entry| {
+        lanes::amend_entry(model, log, offset, entry)
+    });
+    Rows::new(model, input.size).draw(&mut picture, flow, plan, &clients);
+    for name in input.subject.named.iter().filter(|name| ["batch", "commit", "deadline"].contains(&name.as_str())) {
+        logs::keep_name(&mut picture, name, plan.footer.unwrap_or(plan.logs()), picture::Tone::Ink);
     }
-    for (member, area) in members.iter().zip(&layout.cards) {
-        card::draw(&mut picture, model, member, *area, &lanes);
-    }
-    if layout.has_bracket && members[0].poll.batch.is_empty() {
-        lanes[0].add_captions(&mut picture);
-    } else if layout.has_bracket {
-        batch::bracket(&mut picture, members[0], &lanes[0], layout.cards[0]);
-    }
-    ledger::draw(&mut picture, model, &layout);
-    footnote(&mut picture, model, &layout);
     picture.summary = sentences(&progress(model), &input.headline().sentence());
     picture
 }
@@ -105,19 +114,4 @@ fn progress(model: &Model<'_>) -> String {
         group = model.group,
         done = messages::grouped(model.processed_count())
     )
-}
-
-/// Draws a footnote with the number of hidden items and the name of any producer that has an injected fault.
-fn footnote(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let Some(mut area) = layout.footnote else { return };
-    if let Some(producer) = model.faulty_producer() {
-        let words = tr!("Producer {name}", name = model.input.subject.label(producer));
-        let line = Font::SMALL.text(area.at(1.0, 0.5), &words).dim().end().fit(area.width / 2.0);
-        area.width -= line.width() + 8.0;
-        picture.add(Item::new(ItemId::producer(producer)).with(line).label(words));
-    }
-    let hidden = model.hidden(layout.cards.len(), layout.lanes.len());
-    if hidden.iter().any(|(count, _)| *count > 0) {
-        picture.add(shapes::omitted("more", area, &hidden));
-    }
 }

@@ -2,6 +2,7 @@
 
 use engine::EventKind;
 use engine::group::{Callback, GroupEvent};
+use ordering::Order;
 use picture::ItemId;
 use viewkit::Input;
 use viewkit::layout::Attention;
@@ -19,9 +20,9 @@ pub fn rank(attention: &Attention, item: &ItemId) -> u32 {
 /// Returns the indexes of the `count` lowest ranks, in ascending order. Among equal ranks, the earlier one is kept.
 pub fn lowest(ranks: &[u32], count: usize) -> Vec<usize> {
     let mut kept = Vec::from_iter(0..ranks.len());
-    kept.sort_by_cached_key(|index| ranks[*index]);
+    kept.order_by_key(|index| ranks[*index]);
     kept.truncate(count);
-    kept.sort();
+    kept.order();
     kept
 }
 

@@ -22,6 +22,7 @@ use std::rc::Rc;
 
 use engine::Time;
 use messages::{sentences, tr};
+use ordering::Order;
 use picture::{Action, Area, Control, Dash, Item, Part, Picture, Shape, Tone, point};
 use viewkit::{Definition, Font, Input, as_sentence, font_size, gap, header};
 
@@ -236,7 +237,7 @@ fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side<'_>, bars: &B
     // Draw a guide below each past event, with gaps where it would cross a label.
     let parts = picture.items[first..].iter().flat_map(|item| &item.parts);
     let mut labels: Vec<Area> = parts.filter(|part| matches!(part.shape, Shape::Text(_))).map(Part::bounds).collect();
-    labels.sort_by(|one, other| one.y.total_cmp(&other.y));
+    labels.order_by(|one, other| one.y.total_cmp(&other.y));
     let past = side.pins.iter().filter(|pin| (axis.from..=input.now).contains(&pin.time)).take(ruler::PINS_MAX);
     for (index, pin) in past.enumerate() {
         picture.add(Item::new(format!("{id}:guide:{index}")).with_all(guide(axis.x(pin.time), rows, &labels)));

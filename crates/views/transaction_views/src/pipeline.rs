@@ -1,45 +1,29 @@
 //! The `pipeline` view, which shows whether each input record is processed exactly once.
 //!
-//! The focus is the topic, client or other subject that the view is asked to show. A layer is an optional part of the
-//! picture. Lessons use item names to refer to parts of the picture.
+//! An application consists of the consumers in a group that set `app.output.topic` or `copy_to`. The focus selects a
+//! group, an instance, a topic or a partition. The applications and the consumers that come after it are drawn too.
 //!
-//! Records move from the input logs through an application to its output topic. An application consists of the
-//! consumers in a group that set `app.output.topic` or `copy_to`. The focus selects a group, an instance, a topic or a
-//! partition. Downstream applications and consumers follow, as far as they fit.
-//!
-//! The `epochs` layer shows each instance's transactional ID and producer epoch. A lesson can also request the layers
-//! `code`, `delivered` and `effects`, which add items with the same names.
-//!
-//! Item names: `input`, `output`, `app`, `topic:T`, `partition:T-N`, `consumer:NAME`, `record:T-N@OFFSET`, `key:K`,
-//! `repeated` (an input that was processed again, and its outputs), `duplicate`, `aborted`, `marker:COMMIT`,
-//! `marker:ABORT`, `committed`, `uncommitted`, `resumed`, `commit` (the arrow), `crash`, `countdown` and `outcome`.
+//! Besides the names of [`flow`], a caption can use `input`, `output`, `app`, `repeated` (an input that was processed
+//! again, and its outputs), `committed`, `uncommitted`, `resumed`, `commit`, `crash`, `delivered` and `effects`.
 
 mod beats;
-mod cells;
-mod commit;
+mod chain;
 mod effects;
 mod instances;
-mod lane;
-mod lanes;
-mod layout;
 mod missing;
-mod model;
+mod offsets;
 mod steps;
-mod waits;
-
-use std::rc::Rc;
 
 use analysis::pipeline::Application;
-use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Picture, Segment, ViewChange};
+use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Picture, Segment, Tone, ViewChange};
+use viewkit::logs::{self, RecordIds};
 use viewkit::{Definition, Input, Press, SIZE_MIN, header, live, side_by_side, switches};
+use world::{Plan, World};
 
-use layout::Layout;
-use model::Model;
+use chain::Chain;
 
-pub const LAYERS: &[&str] = &["epochs"];
-pub const SPARE_LAYERS: &[&str] = LAYERS;
+pub const LAYERS: &[&str] = &["epochs", steps::LAYER];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
-
 pub const DEFINITION: Definition = Definition {
     keeps: beats::keeps,
     beats: beats::beats,
@@ -49,7 +33,7 @@ pub const DEFINITION: Definition = Definition {
     measure,
 };
 
-/// The height of one application with flat cards and one line of records on each side, including the headline.
+/// The least height of one application between two lanes, including the headline.
 const HEIGHT_MIN: f32 = 236.0;
 
 fn draw(input: &Input<'_>) -> Picture {
@@ -69,7 +53,10 @@ fn measure(input: &Input<'_>) -> f32 {
 fn measure_run(input: &Input<'_>) -> f32 {
     let all = applications(input);
     let Some(first) = Application::focused(&all, input.subject.focus.as_deref()) else { return SIZE_MIN.height };
-    let body = crate::code::measure(input, &|input| Layout::new(&Model::chain(input, first, &all), &all).height);
+    let body = crate::code::measure(input, &|input| match Chain::new(input, first, &all) {
+        Some(chain) => Plan::measure(&describe(&chain, &mut RecordIds::default()), input.size.width),
+        None => SIZE_MIN.height,
+    });
     header::measure(input, body, true)
 }
 
@@ -88,7 +75,9 @@ fn draw_run(input: &Input<'_>) -> Picture {
     };
     let switches = transactions.into_iter().chain(chooser(&all, application));
     let layers = if application.is_copier { &[] } else { LAYERS };
-    let body = |input: &Input<'_>| body(&Model::chain(input, application, &all), &all);
+    let body = |input: &Input<'_>| {
+        Chain::new(input, application, &all).map_or_else(|| logs::no_topic(input), |chain| body(&chain))
+    };
     header::above(input, switches.collect(), layers, &|input| crate::code::beside(input, &body))
 }
 
@@ -106,35 +95,60 @@ fn chooser(all: &[Application], shown: &Application) -> Option<Control> {
     (all.len() > 1).then(|| Control::new("application", "Application", kind))
 }
 
-fn body(chain: &[Model<'_>], all: &[Application]) -> Picture {
-    let mut picture = Picture::new(chain[0].input.size);
-    let layout = Layout::new(chain, all);
-    for (number, (model, stage)) in chain.iter().zip(&layout.stages).enumerate() {
-        let start = picture.items.len();
-        lanes::draw(&mut picture, model, stage);
-        commit::draw(&mut picture, model, stage);
-        let cards = instances::draw(&mut picture, model, stage);
-        cells::draw(&mut picture, model, stage, &cards);
-        // Generic ids such as `commit` are the same for every application, so append the application's number.
-        if number > 0 {
-            for item in picture.items[start..].iter_mut().map(Rc::make_mut) {
-                for id in item.parent.iter_mut().chain([&mut item.id]).filter(|id| !id.contains(':')) {
-                    *id = format!("{id}-{number}");
-                }
-            }
+fn describe(chain: &Chain<'_>, ids: &mut RecordIds) -> World {
+    let mut world = flow::describe(&chain.flow, ids, &|_| false);
+    for stage in &chain.stages {
+        instances::amend(chain, stage, &mut world);
+        offsets::amend(chain, stage, &mut world);
+    }
+    let clients = world.groups.iter_mut().flat_map(|group| &mut group.members);
+    clients.filter(|client| client.item.tone_as("app").is_none()).for_each(world::Client::take_actions);
+
+    // On a phone, a topic with one partition is only a lane with its name.
+    for place in (0..world.topics.len()).filter(|_| chain.flow.input.size.is_narrow()) {
+        let topic = &mut world.topics[place];
+        if let [lane] = &mut topic.lanes[..] {
+            lane.tag = Some((topic.name.clone(), parts::tag::State::Plain));
+            world.stack(&[place]);
         }
     }
-    layout.lists.iter().for_each(|(list, area)| list.draw(&mut picture, *area));
-    picture.summary = summary(&chain[0]);
-    picture
+    world.tiles.needs_keys |= !world.tiles.has_keys || chain.flow.run.keys.is_empty();
+    world.needs_footer = true;
+    world.footer = effects::height(chain) + steps::height(chain);
+    world.low_footer = effects::height(chain);
+    world
 }
 
-fn summary(Model { application, input, .. }: &Model<'_>) -> String {
-    format!(
+fn body(chain: &Chain<'_>) -> Picture {
+    let input = &chain.flow.input;
+    let mut ids = RecordIds::default();
+    let world = describe(chain, &mut ids);
+    let plan = &Plan::new(&world, input.size);
+    let mut picture = Picture::new(input.size);
+    plan.draw_ground(&mut picture);
+    flow::draw_records(&mut picture, &chain.flow, plan, &mut ids, &|log, offset, entry| {
+        offsets::amend_entry(chain, log, offset, entry);
+    });
+    if let Some(footer) = plan.footer {
+        let (lists, rest) = footer.split_bottom(effects::height(chain), 0.0);
+        steps::draw(&mut picture, chain, rest);
+        effects::draw(&mut picture, chain, lists);
+    }
+
+    // A text can point at these even if they are folded.
+    let is_own =
+        |name: &&String| [effects::DELIVERED, effects::EFFECTS, "aborted", "duplicate"].contains(&name.as_str());
+    for name in input.subject.named.iter().filter(is_own) {
+        logs::keep_name(&mut picture, name, plan.logs(), Tone::Ink);
+    }
+
+    let application = chain.stages[0].application;
+    picture.summary = format!(
         "An application reads {} and writes to {}, with transactions {}. {}",
         units::list(&application.inputs),
         application.output,
         application.transactions(),
         input.headline().sentence()
-    )
+    );
+    picture
 }

@@ -1,69 +1,40 @@
-//! The `transaction` view: what is written where, and who sees it.
+//! The `transaction` view: what is written where, and who sees it. Each transaction is a band across its partitions.
 //!
-//! The focus may be a producer or a transactional id, which leaves out other ids, or a topic or partition, which comes
-//! first. Many producers are drawn as tiles, and a run in which a transaction times out gets a gauge at the top.
+//! The focus may be a producer or a transactional id, which leaves out other ids, or a topic or a partition.
 //!
-//! Layers: `calls` (each producer's calls and its request to the coordinator), `coordinator-log` (its entries, and the
-//! wires to their markers), `epochs`, `offsets` (the last stable offset by name, and offsets instead of words under the
-//! records), `brokers` (who leads and who coordinates), `timeout` (the gauge), `pending` (outlines of what is still
-//! to be written or received), `ids` (transactional ids on the cards) and `rates` (bars named `throughput`
-//! and `delay`, for a workload with a `rate`). Without the first two, records flow from left to right.
-//! A lesson can also name `code`, `producer-ids` (under the records) and `state-topic` (the name of the coordinator's
-//! log).
-//!
-//! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
-//! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
-//! `record:fares-2@40`, `marker:fares-2`, `marker:COMMIT`, `marker:ABORT`, `fence`, `rejected`, `consumer:NAME`,
-//! `consumers:read_committed`, `consumers:read_uncommitted`, `producers` (all of them) and `timeout`.
+//! Besides the names of [`flow`], a caption can use `producer:NAME` with dashes for spaces, `producers`, `epoch:NAME`,
+//! `call:NAME` (its latest call), `coordinator`, `state:PrepareCommit` (and the other states), `lso:fares-2`, `fence`,
+//! `rejected`, `consumers:read_committed`, `consumers:read_uncommitted`, `timeout`, `throughput` and `delay`.
 
 mod application;
+mod bands;
 mod beats;
 mod call_list;
 mod calls;
-mod card;
-mod chips;
-mod consumer_set;
 mod consumers;
 mod coordinator;
-mod detail;
-mod entries;
 mod excerpt;
-mod fleet;
-mod guides;
-mod lane;
-mod lane_layout;
+mod fence;
+mod footer;
+mod lanes;
 mod layers;
-mod layout;
-mod margins;
-mod markers;
 mod model;
 mod offers;
-mod overflow;
-mod participants;
-mod partition;
 mod producers;
 mod rates;
-mod slots;
-mod sources;
-mod spans;
-mod stable;
 mod state_log;
+mod summary;
 mod timeout;
-mod writes;
 
 use messages::tr;
 use picture::{Control, Picture, marks};
+use viewkit::logs::{self, RecordIds};
 use viewkit::{Definition, Input, SIZE_MIN, header, moved};
+use world::{Plan, World};
 
-pub(crate) use chips::{marker_tone, marker_word};
-use lane::Track;
-use layout::{Columns, Seat};
-use model::Model;
-
+use bands::Band;
 pub use layers::{LAYERS, LESSON_LAYERS};
-
-pub const SPARE_LAYERS: &[&str] =
-    &["offsets", "brokers", "timeout", "coordinator-log", "calls", "pending", "ids", "epochs"];
+use model::Model;
 
 pub const DEFINITION: Definition = Definition {
     keeps: beats::keeps,
@@ -82,17 +53,16 @@ fn draw(input: &Input<'_>) -> Picture {
         let offer = offers::add_producer(input);
         return marks::notice(input.size, tr!("No transactional producer"), detail, offer);
     }
-    header::above(input, switches(input), LAYERS, &|input| {
-        moved::above_strip(input, &|_| true, &body_height, &with_code)
-    })
-}
-
-fn with_code(input: &Input<'_>) -> Picture {
-    crate::code::beside(input, &body)
+    let with_code = |input: &Input<'_>| crate::code::beside(input, &body);
+    let with_strip = |input: &Input<'_>| moved::above_strip(input, &|_| true, &body_height, &with_code);
+    header::above(input, switches(input), LAYERS, &with_strip)
 }
 
 fn body_height(input: &Input<'_>) -> f32 {
-    crate::code::measure(input, &|input| Columns::new(&Model::new(input)).height())
+    crate::code::measure(input, &|input| match Model::new(input) {
+        Some(model) => Plan::measure(&describe(&model, &mut RecordIds::default()).0, input.size.width),
+        None => SIZE_MIN.height,
+    })
 }
 
 fn switches(input: &Input<'_>) -> Vec<Control> {
@@ -107,51 +77,50 @@ fn measure(input: &Input<'_>) -> f32 {
     header::measure(input, moved::measure_strip(input, body_height(input)), has_switches)
 }
 
+fn describe(model: &Model<'_>, ids: &mut RecordIds) -> (World, Vec<Band>) {
+    let mut world = flow::describe(&model.flow, ids, &|log| model.is_folded(log));
+    lanes::amend(model, &mut world);
+    let bands = bands::align(model, &mut world);
+    lanes::add_headings(model, &mut world, !bands.is_empty());
+    producers::amend(model, &mut world);
+    consumers::amend(model, &mut world);
+    fence::amend(model, &mut world);
+    [world.footer, world.low_footer] = footer::heights(model);
+    world.needs_footer = footer::is_needed(model);
+    (world, bands)
+}
+
 fn body(input: &Input<'_>) -> Picture {
-    let model = Model::new(input);
-    let layout = Columns::new(&model).layout();
+    let Some(model) = &Model::new(input) else { return no_topic(input) };
+    let mut ids = RecordIds::default();
+    let (world, bands) = describe(model, &mut ids);
+    let plan = &Plan::new(&world, input.size);
+
+    // Markers start from the coordinator or from their band, so those come before the records.
     let mut picture = Picture::new(input.size);
+    plan.draw_ground(&mut picture);
+    let band_ids = bands::draw(&mut picture, model, plan, &bands);
+    footer::draw(&mut picture, model, plan);
+    let source = if plan.footer.is_some() && coordinator::is_shown(model) { Some(coordinator::ID) } else { None };
+    let source = source.or(band_ids.last().map(String::as_str));
+    flow::draw_records(&mut picture, &model.flow, plan, &mut ids, &|log, offset, entry| {
+        lanes::amend_entry(model, log, offset, entry, source);
+    });
+    lanes::draw_missing(&mut picture, model, plan);
+    fence::draw(&mut picture, model, plan);
+    picture.summary = summary::describe(model);
+    picture
+}
 
-    // The timeout gauge and the rate bars use the same row, and the gauge takes precedence.
-    match (&model.timeout, &model.rates) {
-        (Some(timeout), _) if layout.gauge.height > 0.0 => picture.add(timeout.draw(layout.gauge)),
-        (None, Some(rates)) => rates.draw(&mut picture, layout.gauge),
-        _ => {}
-    }
-
-    // Draw the producers and the coordinator before the logs, because records and markers start from their positions.
-    let cards = producers::draw(&mut picture, &model, layout.producers);
-    let origin = |producer: &str| {
-        let card = model.participants.place(producer).and_then(|place| cards[place]).unwrap_or(layout.producers);
-        if layout.seat == Seat::LeftOfLanes { card.at(1.0, 0.45) } else { card.at(0.5, 1.0) }
-    };
-    guides::draw_wires(&mut picture, &model, &layout, &cards);
-    let outlets = coordinator::draw(&mut picture, &model, &layout);
-
-    // Draw each log. Its writes, markers and offset labels share the free space in its header.
-    let tracks = Vec::from_iter(layout.lanes.iter().map(|(place, lane)| Track::new(&model, *place, *lane)));
-    for track in &tracks {
-        if margins::draw_former(&mut picture, track) {
-            continue;
-        }
-        track.draw(&mut picture, origin);
-        spans::draw(&mut picture, track);
-        guides::draw_inlet(&mut picture, track, layout.producers);
-        let mut header = writes::draw(&mut picture, track, origin);
-        markers::draw(&mut picture, track, &layout, &outlets, &mut header);
-        stable::draw(&mut picture, track, &mut header);
-    }
-    margins::draw(&mut picture, &model, &tracks);
-    guides::draw_key(&mut picture, &tracks, layout.marker_key);
-    layout.overflow.into_iter().for_each(|area| picture.add(overflow::row(&model, &tracks, area)));
-
-    // The consumers need the positions of the logs, because received records are animated from there.
-    for (consumers, &area) in model.consumer_sets.iter().zip(&layout.consumers) {
-        consumers::Card { model: &model, consumers, tracks: &tracks, area }.draw(&mut picture);
-    }
-
-    // Finish with other logs, such as a pipeline's input, and describe the picture in words.
-    sources::draw(&mut picture, &model, layout.sources);
-    model.describe(&mut picture);
+/// Clients have no place without a topic, so they are only counted.
+fn no_topic(input: &Input<'_>) -> Picture {
+    let mut picture = logs::no_topic(input);
+    let snapshot = input.run().snapshot;
+    let counts = [(snapshot.producers.len(), "producer"), (snapshot.consumers.len(), "consumer")];
+    picture.add(viewkit::shapes::omitted(
+        "more",
+        input.size.area().inset(12.0, 4.0).split_bottom(18.0, 0.0).0,
+        &counts,
+    ));
     picture
 }

@@ -8,6 +8,7 @@ use analysis::topics::StoredLog;
 use engine::event::{Record, TopicPartition};
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
 use messages::{tr, trn};
+use ordering::Order;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks};
 
 pub use analysis::bundles::Bundle;
@@ -103,7 +104,7 @@ impl<'a> Topic<'a> {
                 picked.push(number);
             }
         }
-        picked.sort();
+        picked.order();
         picked
     }
 }

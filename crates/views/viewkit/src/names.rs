@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 pub use analysis::distinct;
 use engine::{Scenario, Snapshot};
 use litemap::LiteMap;
+use ordering::Order;
 use picture::{Tone, marks};
 
 use crate::{Input, Run, Subject, Trace};
@@ -69,7 +70,7 @@ impl<'a> ConsumerTones<'a> {
         names.retain(|name| seen.insert(*name));
         // Sort by label, so that colors do not depend on the order in which a scenario lists its consumers.
         let labelled = names.iter().take_while(|name| subject.labels.contains_key(**name)).count();
-        names[..labelled].sort_by_cached_key(|name| subject.label(name));
+        names[..labelled].order_by_key(|name| subject.label(name));
         ConsumerTones::in_order(names)
     }
 

@@ -11,8 +11,6 @@ pub const DETAILS: &str = "details";
 pub const HEADLINE: &str = "headline";
 pub const EXPLANATION: &str = "explanation";
 pub const SHOWN_RUN: &str = "shown-run";
-pub const FIRST_PRODUCER: &str = "first-producer";
-pub const INSTANCE_PAGE: &str = "instances";
 
 /// The display options chosen by the user, a lesson step or a figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,10 +27,6 @@ pub struct Options {
     pub offers_why: bool,
     /// The index of the simulation run to draw if the compared runs do not fit side by side.
     pub shown_run: usize,
-    /// The first producer to show if not all producer cards fit.
-    pub first_producer: Option<String>,
-    /// The page of pipeline instances to show if not all of them fit.
-    pub instance_page: Option<usize>,
     /// The actions that have a button, or `None` for all actions. Each entry is an action's id, such as `add-group`, or
     /// the start of a button's original label.
     pub buttons: Option<Vec<String>>,
@@ -80,8 +74,6 @@ impl Options {
             HEADLINE => self.headline = CostMetric::from_id(value),
             EXPLANATION => self.explanation = Some(value.to_owned()).filter(|id| !id.is_empty()),
             SHOWN_RUN => self.shown_run = value.parse().unwrap_or(0),
-            FIRST_PRODUCER => self.first_producer = Some(value.to_owned()),
-            INSTANCE_PAGE => self.instance_page = value.parse().ok(),
             _ => {}
         }
     }

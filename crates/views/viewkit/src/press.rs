@@ -41,7 +41,6 @@ presses! {
     FOCUS = "focus";
     FOCUS_NEXT = "focus-next";
     NEXT_PARTITION = "next-partition";
-    NEXT_INSTANCES = "next-instances";
     SHOW_RUN = "show-run";
     SHOW_NEWEST = "show-newest";
     SHOW_WHOLE_LOGS = "show-whole-logs";

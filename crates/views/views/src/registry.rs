@@ -160,9 +160,15 @@ impl View {
     /// The layers that spare room adds, in this order. A slide drops them in the reverse order.
     pub fn spare_layers(self) -> &'static [&'static str] {
         match self {
-            View::Keys | View::Board | View::Topic | View::Overview => &[],
+            View::Keys
+            | View::Board
+            | View::Topic
+            | View::Overview
+            | View::Transaction
+            | View::Pipeline
+            | View::Consumer => &[],
             View::Producer => producer::SPARE_LAYERS,
-            View::Transaction => transaction::SPARE_LAYERS,
+
             View::Group => group::SPARE_LAYERS,
             View::Timeline => timeline::SPARE_LAYERS,
             View::Sequence => sequence::SPARE_LAYERS,
@@ -170,9 +176,8 @@ impl View {
             View::Storage => storage::SPARE_LAYERS,
             View::Buffer => buffer::SPARE_LAYERS,
             View::Cluster => cluster::SPARE_LAYERS,
-            View::Pipeline => pipeline::SPARE_LAYERS,
+
             View::Sizing => sizing::SPARE_LAYERS,
-            View::Consumer => consumer::SPARE_LAYERS,
         }
     }
 

@@ -37,6 +37,7 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
     ("viewkit", &["litemap"]),
     ("board_views", &["serde"]),
     ("broker_views", &["serde"]),
+    ("flow", &["litemap"]),
     ("client_views", &["litemap"]),
     ("group_views", &["serde"]),
     ("transaction_views", &["serde"]),

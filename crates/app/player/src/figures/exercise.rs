@@ -5,7 +5,7 @@ mod page;
 pub(super) mod slides;
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::Diagnostic;
@@ -203,7 +203,7 @@ impl Director for ExerciseLesson {
         let run = below_card(run, &exercise.sections[lesson::section_of(&exercise, step).unwrap_or(0)].task);
         let end = player.runs.horizon();
         let starts = exercise.sections.iter().map(|section| Time::ZERO + section.result.start);
-        let stops = BTreeSet::from_iter(starts.filter(|time| run.start() < *time && *time < end).chain([end]));
+        let stops = ordering::set(starts.filter(|time| run.start() < *time && *time < end).chain([end]));
         run.frame(player, stops.into_iter().map(Position::after).collect());
         player.runs.touch();
     }

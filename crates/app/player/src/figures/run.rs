@@ -1,7 +1,5 @@
 //! A simulated figure under one set of choices: it opens on its result, and Play replays it.
 
-use std::collections::BTreeSet;
-
 use engine::{Duration, InputError, Time};
 use figure::{Compiled, Figure, Note, Switch, Words};
 use messages::Language;
@@ -207,11 +205,11 @@ impl FigureRun {
     /// Where each scene ends.
     fn stops(&self) -> Vec<Position> {
         let script = self.compiled.runs.iter().take(1).flat_map(|run| &run.scenario.script);
-        let times = BTreeSet::from_iter(script.map(|scripted| Time::ZERO + scripted.at));
+        let times = ordering::set(script.map(|scripted| Time::ZERO + scripted.at));
         let shown = || times.iter().filter(|time| (self.start()..self.end()).contains(*time));
         let pauses = shown().zip(shown().skip(1)).filter(|(before, time)| **before + SCENE_GAP <= **time);
         let ends = pauses.map(|(_, time)| Time(time.0 - 1)).take(SCENES_MAX - 1);
-        BTreeSet::from_iter(ends.chain([self.result().time, self.end()])).into_iter().map(Position::after).collect()
+        ordering::set(ends.chain([self.result().time, self.end()])).into_iter().map(Position::after).collect()
     }
 
     fn subject(&self, mut subject: Subject) -> Subject {

@@ -67,7 +67,5 @@ fn gives(next: &StepAction, player: &Player, given: &[Command]) -> bool {
 /// Returns the tool and options of a command line as a set. `--bootstrap-server` is ignored, as there is one cluster.
 fn arguments(line: &str) -> BTreeSet<String> {
     let words: Vec<&str> = line.split_whitespace().filter(|word| !["$", "\\"].contains(word)).collect();
-    BTreeSet::from_iter(
-        words.join(" ").split(" --").filter(|part| !part.starts_with("bootstrap-server")).map(str::to_owned),
-    )
+    ordering::set(words.join(" ").split(" --").filter(|part| !part.starts_with("bootstrap-server")).map(str::to_owned))
 }

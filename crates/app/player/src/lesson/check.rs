@@ -7,6 +7,7 @@ use course::own::{MISSPELLED_TOPIC, missing_coordinators};
 use course::{Diagnostic, Done, OwnLesson, Report, Severity, Step};
 use engine::client::libraries::caveat;
 use engine::{Command, Event, EventKind, InputError, KafkaError, Time};
+use ordering::Order;
 
 use super::binding::Bindings;
 use super::figure_text::read_own;
@@ -38,7 +39,7 @@ pub fn check_lesson(name: &str, bytes: &[u8], shipped: Shipped<'_>) -> Report {
             [first].into_iter().chain(others).for_each(|error| report.add(Severity::Error, error));
         }
     }
-    report.problems.sort_by_key(|problem| problem.line);
+    report.problems.order_by_key(|problem| problem.line);
     report
 }
 

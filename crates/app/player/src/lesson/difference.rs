@@ -1,7 +1,5 @@
 //! Compares the learner's solution of a goal with the solution in the lesson file.
 
-use std::collections::BTreeSet;
-
 use course::Settings;
 use engine::Scenario;
 use engine::timeline::TimedCommand;
@@ -76,7 +74,7 @@ fn differing_settings(scenario: &Scenario, own: &Settings, written: &Settings) -
         variation::current(&applied, name).or_else(|| settings.get(name))
     };
     let mut differing = Vec::new();
-    for name in BTreeSet::from_iter(own.entries().into_iter().chain(written.entries()).map(|(name, _)| name)) {
+    for name in ordering::set(own.entries().into_iter().chain(written.entries()).map(|(name, _)| name)) {
         let written_value = value(written, &name);
         if own.get(&name) != written.get(&name) && value(own, &name) != written_value {
             differing.push((name, written_value.unwrap_or_default()));

@@ -297,7 +297,7 @@ impl Script<'_> {
     /// The panels that the act and its steps so far have opened.
     pub fn panels(&self, step: Option<usize>) -> BTreeSet<course::Panel> {
         let actions = self.act.steps[..step.map_or(0, |step| step + 1)].iter().filter_map(|step| step.action.as_ref());
-        BTreeSet::from_iter(actions.flat_map(|action| &action.open).chain(&self.act.panels).copied())
+        ordering::set(actions.flat_map(|action| &action.open).chain(&self.act.panels).copied())
     }
 
     /// A player at the end of a step, having taken all steps up to it at once. If that step is a goal, it is left open

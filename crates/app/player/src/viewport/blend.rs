@@ -118,7 +118,7 @@ impl Blend {
             (old, _, new) => old.is_some() || new.is_some(),
         };
         let ids = self.from.items.iter().chain(&still.items).map(|item| item.id.as_str());
-        self.changed = Some(BTreeSet::from_iter(ids.filter(is_changed).map(str::to_owned)));
+        self.changed = Some(ordering::set(ids.filter(is_changed).map(str::to_owned)));
 
         if !may_wait {
             return;
@@ -183,5 +183,5 @@ impl Blend {
 }
 
 fn by_id(picture: &Picture) -> BTreeMap<&str, &Rc<Item>> {
-    BTreeMap::from_iter(picture.items.iter().map(|item| (item.id.as_str(), item)))
+    ordering::map(picture.items.iter().map(|item| (item.id.as_str(), item)))
 }

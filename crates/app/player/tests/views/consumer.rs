@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::Scenario;
-use picture::{Picture, check};
+use picture::{Action, Picture, Size, ViewChange, check};
 use player::FORMATS;
 use player::figures::Still;
 use views::{SIZE_MIN, View};
@@ -65,7 +65,7 @@ fn the_countdown_ends_when_the_consumer_times_out() {
     let picture = picture_at(&scenario, 12_000);
     assert_eq!(value_at(&scenario, 12_000, "batch.A"), "100");
     let offers = player::offered(&picture);
-    let picture::Action::Skip(until) = player::find_move(&offers, "skip").unwrap().action else { panic!("no skip") };
+    let Action::Skip(until) = player::find_move(&offers, "skip").unwrap().action else { panic!("no skip") };
     let has_timed_out = |millis| label(&picture_at(&scenario, millis), "consumer:A").contains("Exceeded");
     assert_eq!([until / 1_000 - 1, until / 1_000 + 200].map(has_timed_out), [false, true]);
 }
@@ -80,7 +80,7 @@ fn a_callback_is_drawn_with_its_failed_commit() {
 fn a_figure_declares_a_consumer_below_the_view_and_its_ledger_counts_rewinds() {
     let text = "consumer\nconsumer A\np send t a,b\n5s A rewind\n8s A rewind";
     let picture = Still::new(text, None, None).unwrap().picture(638.0, None);
-    assert_eq!(label(&picture, "record:t-0@0"), "a at offset 0: processed 3 times or more");
+    assert_eq!(label(&picture, "held:A:t-0@0"), "a at offset 0: processed 3 times or more");
     assert_eq!(figure_value(text, "outcome.kind"), "rewound");
 }
 
@@ -120,7 +120,7 @@ fn an_aborted_record_counts_only_for_a_consumer_that_receives_it() {
         );
         assert_eq!(["read.A", "processed", "records"].map(|name| figure_value(&text, name)), [records; 3]);
         let picture = Still::new(&text, None, None).unwrap().picture(638.0, None);
-        assert_eq!(picture.item("record:t-0@2").is_some(), records == "3");
+        assert_eq!(picture.item("held:A:t-0@2").is_some(), records == "3");
     }
 }
 
@@ -184,7 +184,9 @@ fn a_pin_that_two_runs_share_names_what_happens_in_each() {
 
 #[test]
 fn the_history_counts_preloaded_records_and_puts_a_commit_before_the_poll_that_sent_it() {
-    let picture = at_step("poll-timeout", "hang").1.picture(LAPTOP).expect("the view is loaded");
+    let mut player = at_step("poll-timeout", "hang").1;
+    player.perform(&Action::View(ViewChange::Show("details".into(), "on".into()))).expect("it needs no command");
+    let picture = player.picture(Size::new(1_200.0, 800.0)).expect("the view is loaded");
     assert_eq!(
         label(&picture, "history:B"),
         "Assigned P1, poll() 60 records, Commit offset 60, poll() 46 records, Stop polling"

@@ -82,7 +82,7 @@ fn a_named_group_at_an_offset_has_its_lag() {
     for picture in pictures("topic\ntopic t records=10\nconsumer A group=billing offset=4") {
         assert_eq!(
             ["group:", "position:", "lag:"].map(|id| said(&picture, id)),
-            ["billinggroup", "APosition 4", "Lag 6"]
+            ["billing\u{a0}\u{a0}group", "APosition 4", "Lag 6"]
         );
     }
 }
@@ -100,7 +100,7 @@ fn a_consumer_at_an_offset_is_not_a_stalled_one() {
 #[test]
 fn a_producer_names_no_key_that_it_never_sends() {
     let [picture, _] = pictures("transaction layers=offsets\np begin; send t a; commit; begin; send t b\nq send t c");
-    assert_eq!(said(&picture, "producer:"), "p\u{a0}\u{a0}producerIn a transactionq\u{a0}\u{a0}producer1 record sent");
+    assert_eq!(said(&picture, "producer:"), "pq");
 }
 
 #[test]

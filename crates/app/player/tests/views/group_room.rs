@@ -57,9 +57,9 @@ fn a_phone_keeps_the_member_that_blocks_a_rebalance() {
 
 #[test]
 fn a_phone_keeps_the_member_that_gives_up_a_partition() {
-    let text = "consumer\ntopic orders partitions=5\ngroup A,B,C,D protocol=cooperative\n10s E join";
+    let text = "consumer show=history\ntopic orders partitions=5\ngroup A,B,C,D protocol=cooperative\n10s E join";
     let still = Still::new(text, None, None).unwrap();
-    let everyone = still.picture(1_200.0, Some(900.0));
+    let everyone = still.picture(1_200.0, Some(1_400.0));
     let has_revoked = |name: &&str| texts(&everyone, &format!("history:{name}")).contains(&"Revoked".to_owned());
     let giver = ["A", "B", "C", "D"].into_iter().find(has_revoked).expect("a member has revoked a partition");
     let picture = still.picture(375.0, Some(392.0));

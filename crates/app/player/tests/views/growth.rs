@@ -46,7 +46,7 @@ fn clusters_key_maps_and_lanes_grow_too() {
     for text in [
         "cluster\ntopic t partitions=30\ngroup C1..12",
         "keys user-1..40\ntopic t partitions=3",
-        "pipeline\ntopic in partitions=1\npipeline b from=in to=out\np send in k1..16",
+        "pipeline\ntopic in partitions=1\npipeline b from=in to=out\np send in k1..12",
         "pipeline\ntopic in partitions=10\npipeline b from=in to=out\np send in a",
         "transaction layers=none\ntopic t records=4\np begin; send t a,b,c,d; commit",
     ] {

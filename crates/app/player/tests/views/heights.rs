@@ -90,7 +90,7 @@ fn a_focus_on_a_partition_leaves_the_others_out_without_a_warning() {
 }
 
 #[test]
-fn received_records_that_do_not_fit_are_counted_with_a_warning() {
+fn records_of_a_transaction_that_do_not_fit_are_counted_with_a_warning() {
     let text = "transaction height=400\ntopic t partitions=1\nconsumer A\np begin; send t customer1..30; commit";
-    assert!(problems(text).contains("received record"), "{}", problems(text));
+    assert!(problems(text).contains("no space for the keys"), "{}", problems(text));
 }

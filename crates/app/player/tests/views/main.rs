@@ -90,6 +90,7 @@ mod topic_marks;
 mod touch;
 mod touched;
 mod transaction;
+mod transaction_bands;
 mod transaction_play;
 mod translated_progress;
 mod truth;

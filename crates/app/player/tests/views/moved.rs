@@ -218,18 +218,6 @@ fn a_partition_that_only_the_earlier_run_has_keeps_its_lane() {
 }
 
 #[test]
-fn the_arrow_keeps_off_the_bracket_of_a_transaction() {
-    let mut widget = Widget::new(&format!("transaction\n{SHOP}\nshop begin; send orders alice,bob,carol; commit"));
-    widget.switch(&[1, 0]);
-    let picture = widget.rested(640.0);
-    let Shape::Line(points, _) = &picture.item("before-arrow:alice").unwrap().parts[0].shape else { panic!("a line") };
-    let bend = points[points.len() - 2];
-    let brackets = Vec::from_iter(picture.items.iter().filter(|item| item.id.starts_with("span:")));
-    assert!(!brackets.is_empty());
-    assert!(brackets.iter().all(|bracket| (bracket.parts[0].bounds().y - bend.y).abs() >= 2.0));
-}
-
-#[test]
 fn the_slot_of_a_record_on_its_way_never_lies_outside_its_lane() {
     let text = "overview until=10s\ntopic orders,payments partitions=3\n\
         0s shop send orders alice,bob,dave,erin every=1s client=java | librdkafka\n\

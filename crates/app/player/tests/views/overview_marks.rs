@@ -43,7 +43,7 @@ fn playground(text: &str, seconds: u64) -> Rc<Picture> {
 fn assert_says(picture: &Picture, wanted: &[&str]) {
     let words = words(picture);
     for line in wanted {
-        assert!(words.iter().any(|own| own == line), "{line} is not in {words:?}");
+        assert!(words.iter().any(|own| own.split('\u{a0}').any(|span| span == *line)), "{line} is not in {words:?}");
     }
 }
 

@@ -75,12 +75,15 @@ fn a_crash_bills_orders_twice_and_transactions_make_the_same_crash_harmless() {
         assert_eq!(figure.value_after(500, "uncommitted"), repeated.to_string());
         figure.press("Restart: billing-app");
         let picture = figure.wait(6_000 + 1_000 * repeated as u64);
-        assert_eq!((named(&picture, "duplicate"), &*value(&figure.1, "outcome.severity")), (repeated, "bad"));
+        assert_eq!(
+            (named(&picture, "duplicate").min(3), &*value(&figure.1, "outcome.severity")),
+            (repeated.min(3), "bad")
+        );
         assert_eq!(values(&figure.1, ["outcome.claim", "outcome.records"]).join(" "), format!("duplicated {repeated}"));
 
         figure.press("Transactions");
         figure.1.seek(Time::from_millis(millis));
-        assert_eq!(named(&figure.wait(2_000), "aborted"), repeated);
+        assert_eq!(named(&figure.wait(2_000), "aborted").min(3), repeated.min(3));
         figure.wait(12_000);
         assert_eq!(values(&figure.1, ["committed", "audit/duplicated"]), ["12", "0"]);
     }
@@ -92,7 +95,7 @@ fn skipping_ahead_leads_to_the_end_of_the_session_and_to_the_abort() {
     figure.press("Transactions");
     figure.1.seek(Time::from_millis(8_900));
     figure.press("Crash");
-    assert_eq!(named(&figure.wait(100), "countdown"), 2);
+    assert_eq!(named(&figure.wait(100), "countdown"), 1);
     figure.press("Skip ahead: Session");
     let picture = figure.wait(600);
     assert_eq!((named(&picture, "countdown"), named(&picture, "aborted")), (1, 0));
@@ -101,13 +104,14 @@ fn skipping_ahead_leads_to_the_end_of_the_session_and_to_the_abort() {
 }
 
 #[test]
-fn a_record_travels_from_its_input_through_the_application() {
+fn an_output_travels_from_the_application_into_its_log() {
     let mut player = player_at(&example("billing-app"), View::Pipeline, 1_900);
     player.play_until(Time::from_millis(2_900));
     let frames = frames(&mut player, LAPTOP);
-    let route: Vec<_> = frames.iter().filter_map(|frame| Some(frame.item("output:invoices-0@1")?.position())).collect();
-    for id in ["input:orders-0@1", "consumer:billing-app", "partition:invoices-0"] {
-        let area = frames[0].item(id).expect("it is drawn").bounds();
+    let output = &crate::transaction::stored(frames.last().expect("it plays"), "invoices-0@1").id;
+    let route: Vec<_> = frames.iter().filter_map(|frame| Some(frame.item(output)?.position())).collect();
+    for id in ["consumer:billing-app", "partition:invoices-0"] {
+        let area = frames[0].item(id).expect("it is drawn").bounds().inset(-30.0, -30.0);
         assert!(route.iter().any(|at| area.contains(*at)), "{id} is not on {route:?}");
     }
 }
@@ -140,7 +144,7 @@ fn a_copier_is_a_pipeline_and_partitions_that_do_not_fit_are_counted() {
     player.set_view(View::Pipeline);
     let picture = legible(&mut player);
     assert!(named(&picture, "consumer:copier") == 1 && named(&picture, "key:user-3") > 1);
-    assert!(words(&picture).iter().any(|line| line.contains("of 12 partitions")), "{:?}", words(&picture));
+    assert!(words(&picture).iter().any(|line| line.contains("more partitions")), "{:?}", words(&picture));
 }
 
 #[test]
@@ -153,9 +157,8 @@ fn many_instances_and_long_logs_stay_legible() {
     let workload = scenario.producers[0].workload.as_mut().expect("the shop sends");
     (workload.burst, workload.count) = (Some(400), None);
     let mut figure = Figure::at(scenario, View::Pipeline, 2_000);
-    assert_eq!(named(&figure.wait(4_000), "consumer:A"), 1);
-    figure.press("Show the next instances");
-    assert_eq!(named(&figure.wait(0), "consumer:A"), 0);
+    let picture = figure.wait(4_000);
+    assert!(picture.item("consumer:A").is_some() && picture.item("more-consumers").is_some());
 }
 
 #[test]

@@ -302,10 +302,9 @@ fn on_a_phone_a_callout_becomes_a_tag_instead_of_pointing_across_another_card() 
     for (step, words) in [("slow-call", "Waiting for the provider"), ("too-late", "InvalidTxnStateException")] {
         let reviewed = steps.iter().find(|it| it.page.step.as_deref() == Some(step)).expect("the step exists");
         let picture = reviewed.frames.last().expect("a frame");
-        let [callout, coordinator] =
-            ["callout", "coordinator"].map(|id| picture.item(id).expect("it is drawn").bounds());
+        let [callout, gauge] = ["callout", "timeout"].map(|id| picture.item(id).expect("it is drawn").bounds());
         assert!(says(picture, words), "{step}");
-        assert!(callout.bottom() < coordinator.center().y, "{step}");
+        assert!(callout.bottom() < gauge.center().y, "{step}");
     }
 }
 

@@ -1,10 +1,9 @@
 //! Tests what the playground's pictures say in situations that a new user tries first, on a laptop and on a phone.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use engine::Time;
-use picture::{Area, Item, Picture, Shape, Size, check};
+use picture::{Item, Picture, Shape, Size, check};
 use player::Player;
 use player::figures::Still;
 use views::{Countdown, Stage, Subject};
@@ -203,17 +202,6 @@ group A,B read_committed
 11s shop begin; send orders ivan";
     let picture = staged(text, LAPTOP);
     assert_ne!(picture.headline.as_ref().unwrap().severity.color_name(), "green", "{:?}", words(&picture));
-}
-
-#[test]
-fn the_records_of_a_pipeline_have_one_size_of_type() {
-    let text = "pipeline at=12s\npipeline app from=in to=out\np send in alice,dave,bob,erin";
-    for size in [LAPTOP, PHONE] {
-        let picture = staged(text, size);
-        let heights =
-            with_prefix(&picture, "input:").map(|cell| cell.parts[1].bounds()).map(|tag: Area| tag.height as i32);
-        assert_eq!(BTreeSet::from_iter(heights).len(), 1, "at {size:?}");
-    }
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn empty_lanes_fold_before_those_that_a_workload_writes_to() {
     give(&mut player, json!({ "do": "send", "producer": "web", "topic": "orders", "partition": 0 }));
     give(&mut player, json!({ "do": "set_workload", "producer": "web", "workload": workload }));
     let drawn = picture(&mut player, LAPTOP);
-    assert!(["partition:refunds-5", "partition:clicks-0", "more-partitions"].iter().all(|id| drawn.item(id).is_some()));
+    assert!(["partition:refunds-5", "partition:clicks-0"].iter().all(|id| drawn.item(id).is_some()));
 }
 
 #[test]

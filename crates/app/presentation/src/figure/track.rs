@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use ordering::Order;
 use picture::{Face, Tone, font};
 use player::KeyMoment;
 
@@ -56,7 +57,7 @@ fn by_importance(moments: &[KeyMoment]) -> impl Iterator<Item = &KeyMoment> {
         (is_repeat, mildness, index)
     };
     let mut ranks: Vec<(bool, u8, usize)> = moments.iter().enumerate().map(rank).collect();
-    ranks.sort_unstable();
+    ranks.order();
     ranks.into_iter().map(|(.., index)| &moments[index])
 }
 

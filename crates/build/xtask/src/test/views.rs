@@ -56,7 +56,7 @@ mod tests {
     #[test]
     fn a_view_redraws_itself_and_the_views_that_borrow_from_it() {
         assert_eq!(redrawn(&["broker_views/src/storage/model.rs"]).unwrap(), ["storage"]);
-        assert!(redrawn(&["client_views/src/topic.rs"]).unwrap().contains(&"producer".to_owned()));
+        assert!(redrawn(&["group_views/src/group.rs"]).unwrap().contains(&"consumer".to_owned()));
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! Draws clients with their words, tags and buttons, and the frames of their groups.
 
+use ordering::Order;
 use parts::{Status, client, tag, wire};
 use picture::{Align, Area, ButtonStyle, Control, ControlKind, Font, Item, Part, Picture, Text, Tone, curve, font};
 
@@ -163,7 +164,12 @@ fn status_lines(status: &Status, block: &Block) -> Vec<Text> {
     let area = block.status;
     let count = if area.height >= 32.0 { 2 } else { 1 };
     let wrapped = |wording: &String| {
-        let lines = font::wrap(wording, Font::SMALL.size, Font::SMALL.face, area.width, count);
+        let lines = match wording.split_once(" · ") {
+            Some((first, second)) if count > 1 && Font::SMALL.width(wording) > area.width => {
+                [first, second].map(|half| font::fit(half, Font::SMALL.size, Font::SMALL.face, area.width)).into()
+            }
+            _ => font::wrap(wording, Font::SMALL.size, Font::SMALL.face, area.width, count),
+        };
         (lines.iter().all(|line| !line.contains('…')) || wording.contains('…')).then_some(lines)
     };
 
@@ -215,7 +221,7 @@ pub fn draw_tags(picture: &mut Picture, tags: &[Tag], area: Area, height: f32, a
     let mut places = lay_out(&tags, wording, 0.0);
     if places.len() < tags.len() {
         // Those that are changing owners must stay in sight.
-        tags.sort_by_cached_key(|own| u16::from(!own.state.is_changing()));
+        tags.order_by_key(|own| u16::from(!own.state.is_changing()));
         places = lay_out(&tags, wording, COUNT_WIDTH + GAP);
     }
 

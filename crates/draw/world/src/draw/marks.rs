@@ -60,6 +60,7 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
     let records = picture.items.iter().filter(|item| item.record.is_some());
     let mut taken = Taken(Vec::from_iter(records.flat_map(|item| item.parts.iter().skip(5)).map(Part::bounds)));
     taken.0.extend(flags.iter().flatten().map(|flag| flag.inset(-1.0, 0.0)));
+    taken.0.extend(lanes.iter().filter(|_| plan.style.has_tags_above).map(|placed| placed.tag));
     for (placed, flags) in lanes.iter().zip(&flags) {
         let below = Area { y: placed.track.bottom(), height: plan.style.below(placed.lane), ..placed.area };
         for (mark, flag) in placed.lane.marks.iter().zip(flags) {
@@ -79,8 +80,16 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
         for (offset, slot) in placed.row.slots() {
             let number = lane::offset(slot, placed.track.y, offset);
             let room = Area::around(number.at, slot.width + 4.0, lane::OFFSETS);
-            if room.holds(number.bounds()) && taken.0.iter().all(|area| !area.overlaps(number.bounds())) {
-                picture.add(Item::new(format!("number:{}@{offset}", placed.lane.item.id)).with(number));
+            let headings = placed.lane.headings.iter().filter(|(own, _)| *own == offset).flat_map(|(_, all)| all);
+            let at = number.at;
+            let places = |words: &String| {
+                [Font::SMALL.text(at, words).middle().dim(), Font::SMALL.text(point(slot.x, at.y), words).dim()]
+            };
+            let mut lines = headings.flat_map(places).chain([number]);
+            let is_free =
+                |line: &Text| room.holds(line.bounds()) && taken.0.iter().all(|it| !it.overlaps(line.bounds()));
+            if let Some(line) = lines.find(is_free) {
+                picture.add(Item::new(format!("number:{}@{offset}", placed.lane.item.id)).with(line));
             }
         }
     }

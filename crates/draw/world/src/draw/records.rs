@@ -7,7 +7,7 @@ use parts::{lane, wire};
 use picture::{Align, Area, Item, Part, Picture, Point, Tone};
 
 use crate::plan::Bearing;
-use crate::plan::block::{Block, GAP, HELD, HELD_MAX};
+use crate::plan::block::{Block, GAP, HELD};
 use crate::plan::crowd::PlacedClient;
 use crate::{Client, Copy, PlacedLane, Plan};
 
@@ -32,7 +32,7 @@ pub enum Content {
 pub enum Origin {
     /// It takes the wire of this producer.
     Client(String),
-    /// It flies straight from this broker.
+    /// It flies straight from this broker, or from whatever stands for it.
     Broker(String),
 }
 
@@ -43,7 +43,7 @@ pub fn draw(
     entry: &mut dyn FnMut(&PlacedLane<'_>, u64) -> Entry,
 ) {
     let own = placed.lane;
-    let name = own.item.id.strip_prefix("partition:").unwrap_or(&own.item.id);
+    let name = &own.name;
     if plan.world.tiles.scale.is_some() {
         return;
     }
@@ -127,7 +127,7 @@ fn stored(
 /// The way of a record from its producer to its slot. It hops over the stored ones, so that it never seems to enter at
 /// the front of the log.
 fn way_in(plan: &Plan<'_>, client: &PlacedClient<'_>, lane: &PlacedLane<'_>, slot: Area) -> Option<Vec<Point>> {
-    let topic = plan.topic(lane.key.0)?;
+    let topic = plan.topic(lane.topic)?;
     let start = plan.waiting_place(client).center();
     let side = plan.bearing(client, topic);
     if !matches!(side, Bearing::Left | Bearing::Right) {
@@ -150,7 +150,7 @@ fn way_in(plan: &Plan<'_>, client: &PlacedClient<'_>, lane: &PlacedLane<'_>, slo
 pub fn draw_held(picture: &mut Picture, client: &Client, block: &Block) {
     let area = block.held;
     let pitch = HELD.width + GAP;
-    let count = if area.height > 0.0 { (((area.width + GAP) / pitch) as usize).min(HELD_MAX) } else { 0 };
+    let count = if area.height > 0.0 { ((area.width + GAP) / pitch) as usize } else { 0 };
     let copies = &client.copies[client.copies.len().saturating_sub(count)..];
     let spare = area.width + GAP - pitch * copies.len() as f32;
     let left = area.x + if block.align() == Align::Middle { spare / 2.0 } else { 0.0 };
@@ -180,7 +180,7 @@ fn traveling(plan: &Plan<'_>, placed: &PlacedClient<'_>, copy: &Copy) -> Option<
     let id = copy.traveling.as_ref()?;
     let (key, offset) = copy.source;
     let lane = plan.lane(key)?;
-    let topic = plan.topic(key.0)?;
+    let topic = plan.topic(lane.topic)?;
     let start = lane.row.place(offset).center();
     let tile = if plan.world.tiles.scale.is_some() { HELD } else { plan.tile() };
     let mut area = Area::around(placed.block.center, tile.width, tile.height);

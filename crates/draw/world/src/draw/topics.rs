@@ -6,7 +6,7 @@ use picture::{Area, Control, Font, Item, Part, Picture, marks};
 
 use super::notes::{self, Hidden};
 use crate::plan::topics::PlacedTopic;
-use crate::{PlacedLane, Plan};
+use crate::{Lane, PlacedLane, Plan};
 
 /// The width that the controls leave for a long title.
 const TITLE_MIN: f32 = 96.0;
@@ -14,7 +14,7 @@ const TITLE_MIN: f32 = 96.0;
 pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
     for placed in &plan.stack.topics {
         draw_frame(picture, plan, placed);
-        let lanes = Vec::from_iter(plan.lanes().iter().filter(|lane| lane.key.0 == placed.place));
+        let lanes = Vec::from_iter(plan.lanes().iter().filter(|lane| lane.topic == placed.place));
         lanes.iter().for_each(|lane| picture.add(track(lane)));
         if let Some(area) = placed.note {
             picture.add(hidden_lanes(plan, placed, area, &lanes));
@@ -75,13 +75,13 @@ fn track(placed: &PlacedLane<'_>) -> Item {
 
 fn hidden_lanes(plan: &Plan<'_>, placed: &PlacedTopic, area: Area, shown: &[&PlacedLane<'_>]) -> Item {
     let topic = &plan.world.topics[placed.place];
-    let lanes = Vec::from_iter(topic.lanes.iter().filter(|lane| shown.iter().all(|other| other.key.1 != lane.number)));
+    let lanes = Vec::from_iter(topic.lanes.iter().filter(|lane| shown.iter().all(|other| other.key != lane.key)));
 
     // A click pages on from the last lane that is shown.
-    let last = shown.last().map_or(0, |lane| lane.key.1);
-    let next = lanes.iter().find(|lane| lane.number > last && lane.exists).or(lanes.first()).map(|lane| lane.number);
-    let focus = |number: u32| (Some(number) == next).then(|| format!("{}-{number}", topic.name));
-    let hidden = lanes.iter().map(|lane| Hidden { item: &lane.item, exists: lane.exists, focus: focus(lane.number) });
+    let last = shown.last().map(|lane| lane.key);
+    let next = lanes.iter().find(|lane| Some(lane.key) > last && lane.exists).or(lanes.first()).map(|lane| lane.key);
+    let focus = |lane: &Lane| (Some(lane.key) == next).then(|| lane.name.clone());
+    let hidden = lanes.iter().map(|lane| Hidden { item: &lane.item, exists: lane.exists, focus: focus(lane) });
     let is_first =
         plan.stack.topics.iter().find(|other| other.note.is_some()).is_some_and(|it| it.place == placed.place);
     let id = if is_first { "more-partitions".to_owned() } else { format!("more-partitions:{}", topic.name) };

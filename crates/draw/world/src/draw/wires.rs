@@ -1,5 +1,6 @@
 //! Draws the wires between clients and topics, and the hash dials on them.
 
+use ordering::Order;
 use parts::dial;
 use parts::wire::{self, Look};
 use picture::{Area, Font, Item, Part, Picture, Point, point};
@@ -8,7 +9,7 @@ use crate::plan::Bearing;
 use crate::plan::block::{DIAL_LINE, Side};
 use crate::plan::crowd::PlacedClient;
 use crate::plan::topics::PlacedTopic;
-use crate::{Connection, Plan, Wire};
+use crate::{Connection, LaneKey, Plan, Wire};
 
 pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
     // The wires that stand out are drawn last, over the rails that they share.
@@ -31,8 +32,7 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
             let trunk = (placed.group, topic.place, connection.is_writing);
             let is_single_lane = plan.world.topics[topic.place].lanes.len() == 1;
             let is_shared = placed.frame.is_some() && trunks.contains(&trunk) && (has_rail || !is_single_lane);
-            let has_hidden_lane =
-                connection.lanes.iter().any(|(number, _)| plan.lane((topic.place, *number)).is_none());
+            let has_hidden_lane = connection.lanes.iter().any(|(key, _)| plan.lane(*key).is_none());
             let has_whole = match (is_beside, has_rail) {
                 (false, _) => !is_shared && !plan.is_behind_others(placed, side),
                 (true, true) => !is_shared,
@@ -50,7 +50,7 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
             items.extend(wires);
         }
     }
-    items.sort_by_cached_key(|(look, _)| u16::from(*look > Look::Resting));
+    items.order_by_key(|(look, _)| u16::from(*look > Look::Resting));
     items.into_iter().for_each(|(_, item)| picture.add(item));
     plan.clients().for_each(|placed| draw_dial(picture, plan, placed));
 }
@@ -64,8 +64,8 @@ fn lane_wires(
     is_beside: bool,
     has_rail: bool,
 ) -> Vec<(Look, Item)> {
-    let draw = |(number, wire): &(u32, Wire)| {
-        let lane = plan.lane((topic.place, *number))?;
+    let draw = |(key, wire): &(LaneKey, Wire)| {
+        let lane = plan.lane(*key)?;
         if has_rail && wire.look <= Look::Resting {
             let branch = plan.branch(topic, lane, plan.bearing(placed, topic)).split_off(2);
             let unpainted = wire::part(branch, wire.look, false).opacity(0.0);
@@ -86,7 +86,7 @@ fn drawn(wire: &Wire, mut way: Vec<Point>, connection: &Connection, has_head: bo
 }
 
 fn rail(plan: &Plan<'_>, topic: &PlacedTopic, side: Bearing, has_heads: bool) -> Item {
-    let lanes = plan.lanes().iter().filter(|lane| lane.key.0 == topic.place && lane.lane.exists);
+    let lanes = plan.lanes().iter().filter(|lane| lane.topic == topic.place && lane.lane.exists);
     let branches = lanes.map(|lane| wire::part(plan.branch(topic, lane, side), Look::Resting, has_heads));
     let end = if side == Bearing::Left { "in" } else { "out" };
     let item = Item::new(format!("wires:{end}:{}", plan.world.topics[topic.place].name));

@@ -7,6 +7,8 @@ use crate::World;
 /// From this width on, a service can stand between two columns of topics.
 const CHAIN_ACROSS_FROM: f32 = 940.0;
 const ALWAYS_ACROSS_FROM: f32 = 800.0;
+/// More producers than this may stand above the topics, because they seldom fit in a column.
+const WRITERS_BESIDE_MAX: usize = 6;
 /// A longer chain is a loop, or too long to follow.
 const DEPTH_MAX: usize = 4;
 
@@ -55,6 +57,11 @@ impl Flow {
     fn readers_below(&self) -> Vec<Band> {
         let beside = vec![self.clients[0].clone(), Vec::new()];
         vec![Band::Topics { columns: self.topics.clone(), beside }, Band::Clients(self.clients[1].clone())]
+    }
+
+    fn writers_above(&self) -> Vec<Band> {
+        let beside = vec![Vec::new(), self.clients[1].clone()];
+        vec![Band::Clients(self.clients[0].clone()), Band::Topics { columns: self.topics.clone(), beside }]
     }
 
     /// Two topics in each band, with their clients below them.
@@ -112,8 +119,12 @@ pub fn candidates(world: &World, size: Size) -> Vec<Vec<Band>> {
         let is_simple =
             chain.topics.iter().all(|topics| topics.len() == 1) && chain.clients.iter().all(|groups| groups.len() <= 2);
         all.extend((is_chain && is_simple).then(|| chain.in_pairs()));
-        all.extend(is_single_lane.then(|| flat.readers_below()));
+        let needs_height =
+            world.topics.iter().all(|topic| topic.is_bare) && (world.footer > 0.0 || size.width >= CHAIN_ACROSS_FROM);
+        all.extend((is_single_lane && !needs_height).then(|| flat.readers_below()));
         all.push(flat.across());
+        all.extend((is_single_lane && needs_height).then(|| flat.readers_below()));
+        all.extend((flat.clients[0].len() > WRITERS_BESIDE_MAX).then(|| flat.writers_above()));
 
         // In a column of text, clients beside the lanes may take the room that the records need.
         if size.width < ALWAYS_ACROSS_FROM && world.topics.len() == 1 && !world.is_compared {

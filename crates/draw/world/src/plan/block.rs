@@ -7,8 +7,6 @@ use crate::{Client, Group, World};
 
 pub const NAME: Font = Font::bold(14.0);
 pub const HELD: Size = Size::new(22.0, 24.0);
-/// The most records that a client shows.
-pub const HELD_MAX: usize = 4;
 pub const GAP: f32 = 4.0;
 /// The height of one line above a hash dial.
 pub const DIAL_LINE: f32 = 16.0;
@@ -99,25 +97,41 @@ fn waiting_size(group: &Group, density: Density) -> Size {
 pub fn least_width(group: &Group, density: Density) -> f32 {
     let name = name_width(group) * 0.88 + waiting_size(group, density).width;
     let tag = if group.tag_count > 0 { tag::width(&group.widest_tag, tag_height(density)) + 26.0 } else { 0.0 };
-    2.0 * radius(density, Side::Right) + 10.0 + if density >= Density::Tight { name + tag } else { name.max(tag) }
+    let status = if density < Density::Bare { Font::SMALL.width(&group.widest_status) } else { 0.0 };
+    let below = tag.max(status);
+    2.0 * radius(density, Side::Right) + 10.0 + if density >= Density::Tight { name + below } else { name.max(below) }
 }
 
 /// The width that the members of a group would like to have.
 pub fn natural_width(group: &Group, density: Density, side: Side) -> f32 {
     let name = name_width(group);
     let tags = (tag::width(&group.widest_tag, tag_height(density)) + GAP) * group.tag_count.min(3) as f32;
-    let held = if group.holds_records { (HELD.width + GAP) * HELD_MAX as f32 } else { 0.0 };
+    let held = (HELD.width + GAP) * group.held_count as f32;
+    let status = (Font::SMALL.width(&group.widest_status) + 2.0).clamp(STATUS_WIDTH, 2.0 * STATUS_WIDTH);
     let buttons = group.members.iter().flat_map(|member| member.buttons.iter().take(2));
     let count = group.members.iter().map(|member| member.buttons.len().min(2)).max().unwrap_or(0);
     let widest_button = buttons.map(button_width).fold(0.0, f32::max);
+
+    // Many buttons stand in pairs, or in two rows.
+    let in_one_row = |count: usize| {
+        let row =
+            |member: &Client| member.buttons.iter().take(count).map(|it| button_width(it) + 2.0 * GAP).sum::<f32>();
+        group
+            .members
+            .iter()
+            .filter(|member| member.buttons.len() > 3 && member.dial.is_none())
+            .map(row)
+            .fold(0.0, f32::max)
+    };
     if side == Side::Below {
-        let buttons = if count > 0 { widest_button.max(128.0) } else { 0.0 };
-        return name.max(tags).max(held).max(buttons).max(STATUS_WIDTH);
+        let buttons = if count > 0 { widest_button.max(128.0).max(in_one_row(2)) } else { 0.0 };
+        return name.max(tags).max(held).max(buttons).max(status);
     }
-    let words = if density >= Density::Tight { name + tags.max(STATUS_WIDTH * 0.7) } else { name.max(tags) };
-    let buttons = widest_button + if count > 1 { 76.0 } else { 0.0 };
+    let in_line = if group.widest_status.is_empty() { STATUS_WIDTH * 0.7 } else { status + GAP };
+    let words = if density >= Density::Tight { name + tags.max(in_line) } else { name.max(tags) };
+    let buttons = (widest_button + if count > 1 { 76.0 } else { 0.0 }).max(in_one_row(4));
     let waiting = if side == Side::Right { waiting_size(group, density).width } else { 0.0 };
-    (2.0 * radius(density, side) + 10.0 + words.max(held).max(STATUS_WIDTH) + waiting).max(buttons)
+    (2.0 * radius(density, side) + 10.0 + words.max(held).max(status) + waiting).max(buttons)
 }
 
 impl Client {
@@ -160,7 +174,9 @@ pub struct Form<'a> {
 impl Form<'_> {
     /// Lays out a member with its top left corner at the origin.
     pub fn block(&self, client: &Client) -> Block {
-        let radius = radius(self.density, self.side);
+        // The avatar on a narrow card shrinks before its words do.
+        let is_cramped = self.is_card && self.width < natural_width(self.group, self.density, self.side) + 16.0;
+        let radius = radius(if is_cramped { Density::Compact } else { self.density }, self.side);
         let none = Area::default();
         let mut block = Block {
             area: Area::new(0.0, 0.0, self.width, 0.0),
@@ -209,10 +225,10 @@ impl Form<'_> {
         }
 
         // A status can take a second line if that pushes nothing away.
-        let is_last = self.group.tag_count == 0 && !self.group.holds_records && client.buttons.is_empty();
+        let is_last = self.group.tag_count == 0 && self.group.held_count == 0 && client.buttons.is_empty();
         block.tags = lines.take_apart(self.tags_height(self.width));
         block.status = lines.take(if is_last { 2.0 * LINE } else { self.status_height() });
-        block.held = lines.take_apart(if self.group.holds_records { HELD.height } else { 0.0 });
+        block.held = lines.take_apart(if self.group.held_count > 0 { HELD.height } else { 0.0 });
         lines.next.y
     }
 
@@ -242,7 +258,10 @@ impl Form<'_> {
             (block.name, block.status) =
                 if self.side == Side::Left { line.split_right(width, gap) } else { line.split_left(width, gap) };
             block.tags = if self.group.tag_count > 0 { block.status.inset(0.0, 2.0) } else { Area::default() };
-            return inner.y + diameter + 4.0;
+            if self.group.needs_copies && self.group.held_count > 0 && self.density == Density::Tight {
+                block.held = Area { y: line.bottom() - 2.0, height: HELD.height, ..words };
+            }
+            return block.held.bottom().max(inner.y + diameter + 4.0);
         }
 
         // Tags share the line of a short name. Their first row is level with the avatar.
@@ -261,7 +280,7 @@ impl Form<'_> {
             block.tags = lines.take_apart(self.tags_height(words.width));
         }
         block.status = lines.take(self.status_height());
-        if self.group.holds_records && (self.density == Density::Roomy || tags == 0.0) {
+        if self.group.held_count > 0 && (self.density == Density::Roomy || tags == 0.0) {
             block.held = lines.take(HELD.height + 2.0).split_bottom(HELD.height, 0.0).0;
         }
         if self.is_card {
@@ -274,6 +293,7 @@ impl Form<'_> {
     fn place_buttons(&self, block: &mut Block, client: &Client, start: Area) -> f32 {
         let rows_max = match self.density {
             Density::Roomy => 3,
+            Density::Compact if self.world.needs_buttons && self.side == Side::Left => 3,
             Density::Compact => 2,
             _ if self.world.needs_buttons => 2,
             // A consumer's actions are in its menu too, and matter less than sending.
@@ -296,6 +316,12 @@ impl Form<'_> {
                 break;
             }
             let mut row = lines.take_apart(BUTTON);
+
+            // A single button does not stretch across a wide block.
+            if let ([width], Side::Right) = (&own[..], self.side) {
+                row.width = row.width.min(width + 2.0 * BUTTON);
+                spare = row.width - width;
+            }
             for width in &own {
                 let place;
                 (place, row) = row.split_left(width + spare / own.len() as f32, GAP);

@@ -1,5 +1,6 @@
 //! Places the brokers in a strip, inside their racks if those fit.
 
+use ordering::Order;
 use picture::Area;
 
 use super::block::Density;
@@ -71,10 +72,10 @@ pub fn place(world: &World, area: Area) -> Strip<'_> {
     let line = Area::around(area.center(), area.width.min(WIDTH_MAX * count as f32), area.height);
     let mut places = Vec::from_iter(0..world.brokers.len());
     if count < places.len() {
-        places.sort_by_cached_key(|place| world.brokers[*place].rank);
+        places.order_by_key(|place| world.brokers[*place].rank);
         let hidden = places.split_off(count - 1).into_iter().map(|place| &world.brokers[place]);
         strip.hidden = Some((hidden.collect(), line.column(count - 1, count, GAP)));
-        places.sort_by_cached_key(|place| *place as u64);
+        places.order_by_key(|place| *place as u64);
     }
     let cells = places.into_iter().enumerate();
     strip.brokers.extend(cells.map(|(index, place)| (&world.brokers[place], line.column(index, count, GAP))));

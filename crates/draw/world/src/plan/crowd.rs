@@ -1,5 +1,6 @@
 //! Places groups of clients in a column or in a strip, and folds those that do not fit into a note.
 
+use ordering::Order;
 use parts::frame::HEADER;
 use picture::Area;
 
@@ -15,6 +16,8 @@ const ADDITION: f32 = 28.0;
 const CELL_MIN: f32 = 98.0;
 const CELL_WIDE: f32 = 136.0;
 const CELL_MAX: f32 = 250.0;
+/// The widest place for the only client of a strip.
+const CELL_ALONE: f32 = 340.0;
 
 /// A client, by the place of its group in [`World::groups`] and its own place in that group.
 pub type ClientKey = (usize, usize);
@@ -79,7 +82,7 @@ impl<'a> Request<'a, '_> {
         };
         let rank = |(group, member): &ClientKey| self.world.groups[*group].members[*member].rank;
         let mut keys = Vec::from_iter(self.groups.iter().flat_map(members).filter(|key| rank(key).is_some()));
-        keys.sort_by_cached_key(|key| rank(key).unwrap_or(u16::MAX));
+        keys.order_by_key(|key| rank(key).unwrap_or(u16::MAX));
         keys
     }
 
@@ -96,7 +99,7 @@ impl<'a> Request<'a, '_> {
             Stand::First if is_alone => Side::Left,
             _ => Side::Right,
         };
-        let is_card = is_alone && self.stand == Stand::Strip && self.density == Density::Roomy && group.holds_records;
+        let is_card = is_alone && self.stand == Stand::Strip && self.density == Density::Roomy && group.held_count > 0;
         Form { world: self.world, group, density: self.density, side, is_card, width }
     }
 
@@ -131,10 +134,14 @@ impl<'a> Request<'a, '_> {
             shown.iter().any(|(group, member)| self.world.groups[*group].members[*member].buttons.len() > 1);
         let least = rosters.iter().map(|(group, _)| block::least_width(&self.world.groups[*group], self.density));
         let is_wide = self.density == Density::Roomy || (has_buttons && self.density < Density::Least);
-        let narrowest = if is_wide { CELL_WIDE } else { least.fold(CELL_MIN, f32::max).min(CELL_WIDE) };
+        let narrowest = if is_wide { CELL_WIDE } else { least.fold(CELL_MIN, f32::max).min(CELL_WIDE + 30.0) };
         let most = if self.stand == Stand::Strip { ((self.width + GAP) / (narrowest + GAP)) as usize } else { 1 };
         let columns = most.min(cells).max(1);
-        let cell = ((self.width + GAP) / columns as f32 - GAP).min(self.natural_width()).min(CELL_MAX);
+        let cell = ((self.width + GAP) / columns as f32 - GAP).min(self.natural_width()).min(if cells == 1 {
+            CELL_ALONE
+        } else {
+            CELL_MAX
+        });
         let width = if self.stand == Stand::Strip { self.width } else { cell };
 
         // Each group takes as many cells as it has members, and begins a new line if those are not free.
@@ -237,6 +244,10 @@ impl<'a> Crowd<'a> {
             self.note = self.note.or(piece.note);
         }
         height
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.clients.is_empty() && self.note.is_none()
     }
 
     pub fn shift(&mut self, x: f32, y: f32) {

@@ -1,14 +1,15 @@
 //! Shares the room among the bands of one layout.
 
+use ordering::Order;
 use picture::{Area, Size};
 
 use super::bands::Band;
 use super::block::Density;
 use super::crowd::{Crowd, Request, Stand};
 use super::style::{Legibility, Logs, Style};
-use super::topics::{self, Column, Stack};
+use super::topics::{self, Column, LanePlace, Stack};
 use super::{Plan, brokers};
-use crate::{LaneKey, World};
+use crate::World;
 
 const MARGIN: f32 = 6.0;
 /// The gap above the brokers and the footer.
@@ -17,6 +18,10 @@ const SECTION_GAP: f32 = 8.0;
 pub const DIAL_ROOM: f32 = 76.0;
 /// The hash dials are left out if the topics would be narrower than this.
 const TOPIC_WIDTH_WITH_DIALS: f32 = 380.0;
+/// A tag that is wider than this stands above its lane, unless it takes only a small share of the picture's width. That
+/// share is larger if the picture is short of height.
+const TAG_BESIDE_MAX: f32 = 56.0;
+const TAG_SHARES_MAX: [f32; 2] = [0.15, 0.25];
 /// A picture grows for so many lanes, even if they stay empty.
 const LANES_ALWAYS_WANTED: usize = 8;
 /// A layout that does not fit at all counts as so many folded things.
@@ -47,8 +52,8 @@ pub struct Draft<'a> {
     has_dials: bool,
     style: Style,
     /// The lanes that may be drawn, the most important first, and the first of those that are.
-    ranked: Vec<LaneKey>,
-    shown: Vec<LaneKey>,
+    ranked: Vec<LanePlace>,
+    shown: Vec<LanePlace>,
     /// The heights of the brokers and the footer, with their gaps.
     brokers: f32,
     footer: f32,
@@ -68,18 +73,32 @@ impl<'a> Draft<'a> {
             ranked: ranked_lanes(world),
             shown: Vec::new(),
             brokers: 0.0,
-            footer: with_gap(world.footer),
+            footer: 0.0,
         };
-        let ladder = Style::ladder(world.tiles);
+        let tag = topics::widest_tag(world, parts::tag::HEIGHT);
+        let [roomy_ladder, ladder] =
+            TAG_SHARES_MAX.map(|share| Style::ladder(world.tiles, tag > TAG_BESIDE_MAX.max(share * size.width)));
 
         // The clients and the brokers become denser until all lanes fit.
         for (density, tile_min) in DENSITIES {
             draft.brokers = with_gap(brokers::height(world, draft.page().width, density));
+            draft.footer = with_gap(if density <= Density::Compact { world.footer } else { world.low_footer });
             draft.place_clients(density, f32::MAX);
             draft.shown.clone_from(&draft.ranked);
-            let fitting = draft.fitting(&ladder);
+            let fitting = draft.fitting(if density <= Density::Compact { &roomy_ladder } else { &ladder });
             if fitting.iter().any(|style| style.tile.height >= tile_min) && draft.choose_style(&fitting) {
                 return draft;
+            }
+        }
+
+        // A footer that nothing depends on gives way before any lane or client does.
+        if !world.needs_footer && std::mem::take(&mut draft.footer) > 0.0 {
+            for density in [Density::Tight, Density::Bare] {
+                draft.place_clients(density, f32::MAX);
+                let fitting = draft.fitting(&ladder);
+                if draft.choose_style(&fitting) {
+                    return draft;
+                }
             }
         }
 
@@ -184,7 +203,11 @@ impl<'a> Draft<'a> {
     fn gaps_around(&self, place: usize, count: usize) -> (f32, f32) {
         let width = self.size.width / count as f32;
         let before = if place == 0 { 0.0 } else { (width * 0.045).clamp(28.0, 70.0) };
-        let dial = if place == 0 && self.has_dials { DIAL_ROOM } else { 0.0 };
+        let dial = match place {
+            0 if self.has_dials => DIAL_ROOM,
+            0 if self.world.has_rejections => DIAL_ROOM * 0.6,
+            _ => 0.0,
+        };
         let after = if place == count { 0.0 } else { (width * 0.06).clamp(36.0, 96.0) + dial };
         (before, after)
     }
@@ -195,7 +218,7 @@ impl<'a> Draft<'a> {
         let taken = |(place, crowd): (usize, &Crowd<'_>)| {
             let (before, after) = self.gaps_around(place, columns.len());
             let is_between = place > 0 && place < columns.len();
-            match crowd.clients.is_empty() {
+            match crowd.is_empty() {
                 true if is_between => 2.0 * SECTION_GAP,
                 true => 0.0,
                 false => before + crowd.area.width + after,
@@ -246,7 +269,7 @@ impl<'a> Draft<'a> {
 
     fn with_logs<T>(&self, judge: impl FnOnce(&Logs<'_>) -> T) -> T {
         let width = self.topic_width();
-        let lanes = self.shown.iter().map(|(topic, number)| &self.world.topics[*topic].lanes[*number as usize]);
+        let lanes = self.shown.iter().map(|(topic, index)| &self.world.topics[*topic].lanes[*index]);
         let track = |style: Style| topics::track_width(self.world, style, width);
         judge(&Logs { tiles: self.world.tiles, lanes: lanes.collect(), track: &track })
     }
@@ -263,8 +286,8 @@ impl<'a> Draft<'a> {
 
     /// How many things that could be drawn are not.
     pub fn losses(&self) -> usize {
-        let is_missed = |(topic, number): &LaneKey| {
-            let is_empty = self.world.topics[*topic].lanes[*number as usize].content.final_end == 0;
+        let is_missed = |(topic, index): &LanePlace| {
+            let is_empty = self.world.topics[*topic].lanes[*index].content.final_end == 0;
             !(is_empty && self.world.spares_empty_lanes && self.ranked.len() > LANES_ALWAYS_WANTED)
         };
         let lanes = self.ranked[self.shown.len()..].iter().filter(|key| is_missed(key));
@@ -297,7 +320,10 @@ impl<'a> Draft<'a> {
             top = area.bottom() + self.gap + growth;
         }
 
-        // The footer and the brokers stand at the bottom.
+        // The brokers stand at the bottom. So does the footer, unless it belongs to the lanes.
+        let clients_bottom = self.crowds.iter().flatten().map(|crowd| crowd.area.bottom()).fold(0.0, f32::max);
+        let free = (page.y + self.room() - clients_bottom).clamp(0.0, around / 2.0);
+        let footer_rise = if self.world.needs_footer { free } else { 0.0 };
         let section = |bottom: f32, height: f32| {
             (height > 0.0).then_some(Area { y: bottom - height + SECTION_GAP, height: height - SECTION_GAP, ..page })
         };
@@ -308,7 +334,7 @@ impl<'a> Draft<'a> {
             stack,
             has_dials: self.has_dials,
             brokers: section(page.bottom(), self.brokers),
-            footer: section(page.bottom() - self.brokers, self.footer),
+            footer: section(page.bottom() - self.brokers - footer_rise, self.footer),
             crowds: self.crowds.into_iter().flatten().collect(),
         }
     }
@@ -325,7 +351,7 @@ impl<'a> Draft<'a> {
         for (place, crowd) in self.crowds[band].iter().enumerate() {
             let (before, after) = self.gaps_around(place, columns.len());
             lefts.push(left + before);
-            if !crowd.clients.is_empty() {
+            if !crowd.is_empty() {
                 left += before + crowd.area.width + after;
             } else if place > 0 {
                 left += 2.0 * SECTION_GAP;
@@ -348,12 +374,12 @@ impl<'a> Draft<'a> {
 }
 
 /// The lanes that may be drawn, the most important first.
-fn ranked_lanes(world: &World) -> Vec<LaneKey> {
+fn ranked_lanes(world: &World) -> Vec<LanePlace> {
     let mut ranked = Vec::new();
     for (place, topic) in world.topics.iter().enumerate() {
-        ranked.extend(topic.lanes.iter().filter_map(|lane| Some((lane.rank?, (place, lane.number)))));
+        ranked.extend(topic.lanes.iter().enumerate().filter_map(|(index, lane)| Some((lane.rank?, (place, index)))));
     }
-    ranked.sort_by_cached_key(|(rank, _)| *rank);
+    ranked.order_by_key(|(rank, _)| *rank);
     ranked.into_iter().map(|(_, key)| key).collect()
 }
 

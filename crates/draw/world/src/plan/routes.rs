@@ -77,7 +77,7 @@ impl<'a> Plan<'a> {
 
     /// Whether the clients on one side of a topic share a rail, in place of a fan of wires each.
     pub(crate) fn has_rail(&self, topic: &PlacedTopic, is_writing: bool) -> bool {
-        let lanes = self.lanes().iter().filter(|lane| lane.key.0 == topic.place).count();
+        let lanes = self.lanes().iter().filter(|lane| lane.topic == topic.place).count();
         let users = self.world.groups.iter().filter(|group| {
             let topics = if is_writing { &group.writes } else { &group.reads };
             topics.contains(&topic.place)
@@ -108,6 +108,25 @@ impl<'a> Plan<'a> {
         let width = (end - start.x - 2.0).min(self.tile().width.max(44.0));
         let height = self.tile().height.min(block.radius * 1.6).max(20.0);
         Area::around(start.offset(width / 2.0, 0.0), width, height)
+    }
+
+    /// Where a record rests that a lane has refused: at the end of its producer's wire, or else with that producer.
+    pub fn doorstep(&self, producer: &str, lane: &PlacedLane<'_>) -> Option<Area> {
+        let client = self.clients().find(|placed| placed.client.item.tone_as(producer).is_some())?;
+        let waiting = self.waiting_place(client);
+        let door = self.topic(lane.topic)?.frame.x - 4.0;
+        let width = self.tile().width.clamp(62.0, 76.0);
+        let height = self.tile().height.min(46.0);
+        let step = Area::around(point(door - width / 2.0 - 2.0, lane.area.center().y), width, height);
+        let is_free = self.clients().all(|other| {
+            let block = &other.block;
+            [block.name, block.status].iter().chain(&block.buttons).all(|words| !words.overlaps(step.inset(0.0, -10.0)))
+        });
+        Some(if is_free && step.x >= client.block.center.x + client.block.radius && client.block.side != Side::Right {
+            step
+        } else {
+            waiting
+        })
     }
 
     /// The way from an avatar to a point on a broker. It passes the topics on their left.
@@ -241,7 +260,7 @@ impl<'a> Plan<'a> {
             start.x = group.center().x;
         }
         let mut end = point(start.x.clamp(frame.x + 24.0, frame.right() - 24.0), edge);
-        let mut lanes = self.lanes().iter().filter(|lane| lane.key.0 == topic.place);
+        let mut lanes = self.lanes().iter().filter(|lane| lane.topic == topic.place);
         if let (Some(only), None, false, Bearing::Below) = (lanes.next(), lanes.next(), is_writing, side) {
             let has_words_below = topic.note.is_some() || self.style.bracket_rows > 0;
             let mut flags = only.lane.marks.iter().zip(self.flags(only));

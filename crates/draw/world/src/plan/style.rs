@@ -1,5 +1,6 @@
 //! Chooses the one size that all records of a picture have.
 
+use ordering::Order;
 use parts::record::{BAR_BELOW, Lettering, VALUE_FROM};
 use parts::{bookmark, lane, row};
 use picture::Size;
@@ -32,6 +33,7 @@ pub const FLAG_OVERLAP: f32 = 7.0;
 /// The height of a bracket with its caption.
 pub const BRACKET_ROW: f32 = 30.0;
 pub const LIMIT_ROW: f32 = 16.0;
+const TAG_ROW: f32 = 23.0;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Style {
@@ -41,11 +43,13 @@ pub struct Style {
     /// The rows of brackets below those of the bookmarks.
     pub bracket_rows: u8,
     pub names_limits: bool,
+    /// Long tags stand above their lanes.
+    pub has_tags_above: bool,
 }
 
 impl Style {
     /// The styles that a picture may have, the best first. Their tiles have no width yet.
-    pub fn ladder(tiles: Tiles) -> Vec<Style> {
+    pub fn ladder(tiles: Tiles, has_tags_above: bool) -> Vec<Style> {
         let has_offsets = tiles.offsets != Offsets::Never && tiles.scale.is_none();
         let style = |(height, has_large_flags): (f32, bool)| Style {
             tile: Size::new(0.0, height),
@@ -53,6 +57,7 @@ impl Style {
             has_large_flags,
             bracket_rows: if has_large_flags { tiles.bracket_rows.saturating_sub(1) } else { 0 },
             names_limits: tiles.names_limits && has_large_flags,
+            has_tags_above,
         };
         let is_blank = tiles.scale.is_some() || !tiles.has_keys;
         let height_max = if is_blank { 44.0 } else { f32::MAX };
@@ -60,7 +65,7 @@ impl Style {
 
         // Captions need large bookmarks. Offsets give way before the lowest tiles, unless they are asked for.
         if tiles.names_limits {
-            ladder.sort_by_cached_key(|style| u16::from(!style.has_large_flags));
+            ladder.order_by_key(|style| u16::from(!style.has_large_flags));
         }
         let without_offsets = |height| Style { has_offsets: false, ..style((height, false)) };
         if tiles.offsets != Offsets::Always {
@@ -79,9 +84,23 @@ impl Style {
         self.tile.height + 2.0 * lane::padding(self.tile.height)
     }
 
+    /// The room between a lane and the tag above it. Above low tiles, the tag shares the row of the offsets.
+    pub fn below_tag(self) -> f32 {
+        match self.tile.height {
+            VALUE_FROM.. if self.has_offsets => lane::OFFSETS - 2.0,
+            // A record's badge reaches above its lane.
+            32.0.. => 7.0,
+            _ => 4.0,
+        }
+    }
+
     /// The room above a lane.
     pub fn above(self) -> f32 {
-        let offsets = if self.has_offsets { lane::OFFSETS } else { 0.0 };
+        let offsets = match self.has_offsets {
+            true if !self.has_tags_above => lane::OFFSETS,
+            false if !self.has_tags_above => 0.0,
+            _ => self.below_tag() + TAG_ROW,
+        };
         offsets + if self.names_limits { LIMIT_ROW } else { 0.0 }
     }
 
@@ -96,7 +115,7 @@ impl Style {
 
     /// The least gap after a lane. Its bookmarks hang between the offsets of the next one.
     pub fn gap(self, lane: &Lane) -> f32 {
-        let is_shared = !self.names_limits;
+        let is_shared = !self.names_limits && !self.has_tags_above;
         let gap = if is_shared { self.below(lane).max(self.above()) } else { self.below(lane) + self.above() };
         gap + if self.tile.height >= 32.0 { 5.0 } else { 2.0 }
     }

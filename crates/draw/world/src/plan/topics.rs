@@ -1,5 +1,6 @@
 //! Stacks topics in a column, and their lanes in their frames.
 
+use ordering::Order;
 use parts::frame::{HEADER, PADDING};
 use parts::row::Row;
 use parts::{lane, tag};
@@ -12,12 +13,16 @@ use crate::{Lane, LaneKey, Topic, World};
 const GAP: f32 = 8.0;
 /// The height of a row that stands for hidden partitions or topics.
 const NOTE: f32 = 22.0;
+/// The height of the row for the titles of bands.
+pub const BAND_TITLE: f32 = 24.0;
 /// The room after a bar for its length.
 const LENGTH_WIDTH: f32 = 48.0;
 
 #[derive(Clone, Debug)]
 pub struct PlacedLane<'a> {
     pub key: LaneKey,
+    /// The place of its topic in [`World::topics`].
+    pub topic: usize,
     pub lane: &'a Lane,
     /// Its tag and its track together.
     pub area: Area,
@@ -32,6 +37,7 @@ pub struct PlacedTopic {
     pub frame: Area,
     /// The height that its lanes span, across the frame.
     pub lanes: Area,
+    pub bands: Area,
     /// The row for its hidden partitions.
     pub note: Option<Area>,
 }
@@ -45,23 +51,32 @@ pub struct Stack<'a> {
     pub note: Option<(Area, Vec<usize>)>,
 }
 
+/// A lane, by the place of its topic in [`World::topics`] and its own place in that topic.
+pub type LanePlace = (usize, usize);
+
 /// A column of topics, of which some lanes are shown.
 #[derive(Clone, Copy)]
 pub struct Column<'a, 'b> {
     pub world: &'a World,
     pub topics: &'b [usize],
-    pub shown: &'b [LaneKey],
+    pub shown: &'b [LanePlace],
     pub style: Style,
 }
 
 fn tag_height(style: Style) -> f32 {
-    if style.tile.height >= 32.0 { tag::HEIGHT } else { tag::LOW + 2.0 }
+    if style.tile.height >= 32.0 && !style.has_tags_above { tag::HEIGHT } else { tag::LOW + 2.0 }
 }
 
-/// The width of the widest tag with the gap after it. A topic's last lane has its highest number.
+/// The width of the widest tag, if tags have this height.
+pub fn widest_tag(world: &World, height: f32) -> f32 {
+    let tags = world.topics.iter().flat_map(|topic| &topic.lanes).filter_map(|lane| lane.tag.as_ref());
+    tags.max_by_key(|(name, _)| name.len()).map_or(0.0, |(name, _)| tag::width(name, height))
+}
+
+/// The width before the tracks for the tags and the gap after them.
 fn tag_room(world: &World, style: Style) -> f32 {
-    let tags = world.topics.iter().filter_map(|topic| topic.lanes.iter().rev().find_map(|lane| lane.tag.as_ref()));
-    tags.map(|(name, _)| tag::width(name, tag_height(style)) + 5.0).fold(0.0, f32::max)
+    let widest = if style.has_tags_above { 0.0 } else { widest_tag(world, tag_height(style)) };
+    if widest > 0.0 { widest + 5.0 } else { 0.0 }
 }
 
 fn padding(width: f32) -> f32 {
@@ -75,16 +90,20 @@ pub fn track_width(world: &World, style: Style, width: f32) -> f32 {
 
 impl<'a> Column<'a, '_> {
     fn lanes(&self, place: usize) -> Vec<&'a Lane> {
-        let own = self.shown.iter().filter(|key| key.0 == place);
-        let mut lanes = Vec::from_iter(own.map(|key| &self.world.topics[place].lanes[key.1 as usize]));
-        lanes.sort_by_cached_key(|lane| u64::from(lane.number));
-        lanes
+        let mut indexes = Vec::from_iter(self.shown.iter().filter(|shown| shown.0 == place).map(|shown| shown.1));
+        indexes.order_by_key(|index| *index as u64);
+        indexes.into_iter().map(|index| &self.world.topics[place].lanes[index]).collect()
     }
 
     fn header(&self, topic: &Topic) -> f32 {
         // Offsets leave enough air under the title.
         let is_low = self.style.has_offsets || self.style.tile.height < 32.0;
-        if is_low && topic.controls.is_empty() { HEADER - 6.0 } else { HEADER }
+        let title = match is_low && topic.controls.is_empty() {
+            _ if topic.is_bare => 2.0,
+            true => HEADER - 6.0,
+            false => HEADER,
+        };
+        title + if topic.has_bands { BAND_TITLE } else { 0.0 }
     }
 
     /// The height of a topic's frame, if each gap between its lanes grows by `air`.
@@ -127,7 +146,11 @@ impl<'a> Column<'a, '_> {
             }
             let has_note = lanes.len() < self.world.topics[place].lanes.len();
             let note = has_note.then(|| Area { y: frame.bottom() - NOTE - 6.0, height: NOTE, ..inner });
-            stack.topics.push(PlacedTopic { place, frame, lanes: span, note });
+            let titles = first - self.style.above() - BAND_TITLE;
+            let inset = if self.world.topics[place].is_bare { 0.0 } else { 3.0 };
+            let bottom = note.map_or(frame.bottom() - inset, |note| note.y - 2.0);
+            let bands = Area { y: titles, height: bottom - titles, ..frame };
+            stack.topics.push(PlacedTopic { place, frame, lanes: span, bands, note });
             top = frame.bottom() + GAP;
         }
 
@@ -139,13 +162,20 @@ impl<'a> Column<'a, '_> {
 
     fn place_lane(&self, place: usize, lane: &'a Lane, area: Area) -> PlacedLane<'a> {
         let (left, track) = area.split_left(tag_room(self.world, self.style), 0.0);
-        let tag = Area::around(left.center(), left.width, tag_height(self.style)).split_right(5.0, 0.0).1;
+        let height = tag_height(self.style);
+        let tag = match &lane.tag {
+            Some((name, _)) if self.style.has_tags_above => {
+                let y = area.y - self.style.below_tag() - height - 2.0;
+                Area::new(area.x + 6.0, y, tag::width(name, height).min(area.width - 6.0), height)
+            }
+            _ => Area::around(left.center(), left.width, height).split_right(5.0, 0.0).1,
+        };
         let padding = lane::padding(self.style.tile.height);
         let inner = track.inset(padding, padding);
         let row = match self.world.tiles.scale {
             Some(range) => Row::to_scale(inner.split_right(LENGTH_WIDTH, 0.0).1, range, lane.content.end),
             None => Row::new(inner, self.style.tile.width, &lane.content),
         };
-        PlacedLane { key: (place, lane.number), lane, area, tag, track, row }
+        PlacedLane { key: lane.key, topic: place, lane, area, tag, track, row }
     }
 }

@@ -83,6 +83,11 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
             ("offsets", any(is_about_commits)),
             ("no-lag", all(is_only_about_positions)),
         ],
+        "transaction" => vec![("epochs", any(shares_transactional_id)), ("ids", any(chooses_producer_id))],
+        "consumer" => vec![
+            ("deadline", any(|story| sets_consumer_config(story, "max.poll.interval.ms"))),
+            ("heartbeats", any(|story| sets_consumer_config(story, "session.timeout.ms"))),
+        ],
         "producer" => vec![(BATCHES, any(is_about_batches) && all(has_few_queues))],
         "replication" => vec![("min-isr", any(sets_min_isr)), ("fetches", all(has_short_log))],
         "storage" => vec![
@@ -96,6 +101,19 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
 
 fn sets_acks(story: &Story) -> bool {
     story.producers.iter().any(|producer| producer.options.config_text("acks").is_some())
+}
+
+fn shares_transactional_id(story: &Story) -> bool {
+    let ids = Vec::from_iter(story.producers.iter().filter_map(|it| it.options.config_text("transactional.id")));
+    ids.iter().enumerate().any(|(index, id)| ids[..index].contains(id))
+}
+
+fn chooses_producer_id(story: &Story) -> bool {
+    story.producers.iter().flat_map(|producer| &producer.options.0).any(|setting| is_one_of(&setting.name, "id"))
+}
+
+fn sets_consumer_config(story: &Story, config: &str) -> bool {
+    story.consumers.iter().any(|consumer| consumer.options.config_text(config).is_some())
 }
 
 fn mentions_brokers(story: &Story) -> bool {

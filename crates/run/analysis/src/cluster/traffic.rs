@@ -113,7 +113,7 @@ impl<'a> Traffic<'a> {
 
         // Only the newest instance of a client counts, and only until it ends.
         let mut routes = Vec::new();
-        for (client, producer) in BTreeMap::from_iter(snapshot.producers.iter().map(|it| (&*it.name, it))) {
+        for (client, producer) in ordering::map(snapshot.producers.iter().map(|it| (&*it.name, it))) {
             let has_ended = producer.process == ClientProcess::Crashed
                 || producer.state == ProducerState::Closed
                 || producer.client_state == Some(ClientState::FatalError);
@@ -124,7 +124,7 @@ impl<'a> Traffic<'a> {
                 routes.push(Route { client, is_producer: true, rack, flows });
             }
         }
-        for (client, consumer) in BTreeMap::from_iter(snapshot.consumers.iter().map(|it| (&*it.name, it))) {
+        for (client, consumer) in ordering::map(snapshot.consumers.iter().map(|it| (&*it.name, it))) {
             if !moves::actions::has_ended(consumer) {
                 let sources = sources(consumer).into_iter();
                 let flows = sources.filter_map(|(place, source)| flow((false, client), place, source)).collect();

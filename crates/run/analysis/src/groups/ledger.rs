@@ -200,7 +200,7 @@ impl Ledger {
         // The start of a long run is missing: a member without a change since then has had what it has now.
         let now = run.present.snapshot.moment.time;
         let changed: BTreeSet<&str> =
-            BTreeSet::from_iter(updates.iter().filter(|update| update.0 <= now).map(|update| update.1));
+            ordering::set(updates.iter().filter(|update| update.0 <= now).map(|update| update.1));
         let steady = run.present.snapshot.share_consumers.iter().filter(|consumer| !changed.contains(&*consumer.name));
         let steady = steady.map(|consumer| (Time::ZERO, &*consumer.name, &consumer.assigned[..]));
 
@@ -322,8 +322,7 @@ fn partition_counts(run: &Outlook<'_>, roster: &Roster<'_>) -> BTreeMap<Name, us
     let planned = run.present.scenario.consumers.iter().map(|spec| (&spec.name, &spec.subscribe));
     let planned = planned.chain(run.present.scenario.share_consumers.iter().map(|spec| (&spec.name, &spec.subscribe)));
     let planned = planned.filter(|(name, _)| roster.place(name).is_some());
-    let mut subscribed: BTreeSet<&str> =
-        BTreeSet::from_iter(planned.flat_map(|(_, topics)| topics).map(String::as_str));
+    let mut subscribed: BTreeSet<&str> = ordering::set(planned.flat_map(|(_, topics)| topics).map(String::as_str));
     for state in states {
         let own = state.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
         let own = own.map(|membership| (&membership.group, &membership.topics));

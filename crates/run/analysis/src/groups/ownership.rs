@@ -3,6 +3,7 @@
 use audit::Availability;
 use engine::Time;
 use engine::group::{Callback, GroupState, GroupType};
+use ordering::Order;
 
 use super::{Group, Kind, Member, Row};
 
@@ -131,7 +132,7 @@ impl<'a> Group<'a> {
             if is_decided && let Some(record) = member.record {
                 let target = if is_classic { &record.assigned } else { &record.target };
                 member.target = target.iter().filter_map(|partition| self.ledger.place(partition)).collect();
-                member.target.sort();
+                member.target.order();
             }
 
             // Only a member whose process still exists can receive or load a partition.

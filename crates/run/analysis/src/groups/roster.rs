@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::{Scenario, Snapshot};
 use messages::trn;
+use ordering::Order;
 
 use super::memberships;
 use crate::viewpoint::Viewpoint;
@@ -26,7 +27,7 @@ impl<'a> Roster<'a> {
         let mut names = crate::distinct(all.filter(|(_, own)| *own == group).map(|(name, _)| name));
         // Labels keep their order, whichever member a scenario lists first.
         if viewpoint.labels.is_some_and(|labels| names.iter().all(|name| labels.contains_key(*name))) {
-            names.sort_by_cached_key(|name| viewpoint.label(name));
+            names.order_by_key(|name| viewpoint.label(name));
         }
         Roster::in_order(group, names, viewpoint)
     }

@@ -1,7 +1,5 @@
 //! Abbreviates topic names for small tiles and thin rows.
 
-use std::collections::BTreeSet;
-
 /// The maximum number of characters that an abbreviation keeps from a name.
 const KEPT_MAX: usize = 4;
 
@@ -14,7 +12,7 @@ pub fn prefixes(topics: &[&str]) -> Vec<String> {
     let each = |shorten: &dyn Fn(&str) -> String| Vec::from_iter(topics.iter().map(|name| shorten(name) + "-"));
     let starts = (1..=KEPT_MAX).map(|kept| each(&|name| name.chars().take(kept).collect()));
     let ends = (2..=KEPT_MAX).map(|kept| each(&|name| ending(name, kept)));
-    let are_distinct = |all: &Vec<String>| BTreeSet::from_iter(all.iter().map(String::as_str)).len() == topics.len();
+    let are_distinct = |all: &Vec<String>| ordering::set(all.iter().map(String::as_str)).len() == topics.len();
     starts.chain(ends).find(are_distinct).unwrap_or_else(|| each(&str::to_owned))
 }
 

@@ -28,10 +28,6 @@ impl Fate {
     pub const PROCESSED: &[Fate] = &[Fate::Uncommitted, Fate::Committed, Fate::Twice, Fate::MoreOften];
     pub const REPEATED: &[Fate] = &[Fate::Twice, Fate::MoreOften];
     pub const PENDING: &[Fate] = &[Fate::Unread, Fate::Polled, Fate::Active, Fate::Unprocessed];
-
-    pub fn is_harm(self) -> bool {
-        matches!(self, Fate::Twice | Fate::MoreOften | Fate::Skipped)
-    }
 }
 
 /// A range of consecutive records in the same state.

@@ -1,13 +1,14 @@
 //! An index of the stored records by key. It updates incrementally as playback moves forward or backward.
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::Snapshot;
 use engine::event::{Name, RecordId, TopicPartition};
 use engine::limits::PRODUCERS_MAX;
 use engine::simulation::evidence::{Evidence, Log};
+use ordering::Order;
 use run_stats::{Route, Routes};
 
 use super::{BusiestKey, Choice, ChoiceCounts, SplitKey, SplitKeys, comparison};
@@ -294,7 +295,7 @@ impl Keys {
         }
 
         // The keys of a topic that the change has not touched would only make the share of moved keys look small.
-        let touched = BTreeSet::from_iter(compared.moved.iter().map(|entry| &*entry.topic));
+        let touched = ordering::set(compared.moved.iter().map(|entry| &*entry.topic));
         compared.compared =
             topics.into_iter().filter(|topic| touched.is_empty() || touched.contains(&***topic)).count();
         compared
@@ -303,10 +304,10 @@ impl Keys {
     fn summarize(&self, is_complete: bool) -> SplitKeys {
         let mut split: Vec<_> = self.all.iter().filter(|key| key.by_partition.len() > 1).map(SplitKey::new).collect();
         // Break ties by name, because the order of `all` depends on the playback history.
-        split.sort_by(|(at, one), (other_at, other)| {
+        split.order_by(|(at, one), (other_at, other)| {
             (at, &one.topic, &one.key).cmp(&(other_at, &other.topic, &other.key))
         });
-        let topics = BTreeSet::from_iter(split.iter().map(|(_, key)| &*key.topic));
+        let topics = ordering::set(split.iter().map(|(_, key)| &*key.topic));
         let total =
             self.all.iter().filter(|key| !key.by_partition.is_empty() && topics.contains(&*key.topic)).count() as u64;
         SplitKeys { total, keys: split.into_iter().map(|(_, key)| key).collect(), is_complete, busiest: self.busiest() }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
+use ordering::Order;
 
 use super::{Log, fate, marker_in};
 
@@ -65,7 +66,7 @@ impl<'a> Deliveries<'a> {
             let is_data = |record: &&LogRecord| record.offset >= log.first_offset && marker_in(record).is_none();
             records.extend(log.records().iter().filter(is_data).map(|record| (lane, record)));
         }
-        records.sort_by_cached_key(|(_, record)| record.appended);
+        records.order_by_key(|(_, record)| record.appended);
         let is_whole =
             |log: &Log<'_>| log.lists_all || log.records().first().is_none_or(|first| first.offset < log.first_offset);
         let is_complete = records.len() < RECENT_MAX && logs.iter().all(is_whole);

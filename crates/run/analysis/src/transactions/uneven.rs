@@ -65,12 +65,22 @@ fn has_counterpart(record: &LogRecord, home: &Log<'_>, logs: &[Log<'_>]) -> bool
     together.any(|other| data(true).all(|entry| entry.record.key != other.record.key))
 }
 
-/// Whether one of the job's records is committed, and its marker is still on the way.
+/// Whether the job's transaction is committed, and a marker is still on the way to one of its records. That record may
+/// have another key.
 fn awaits_commit_marker(write: &UnevenWrite, logs: &[Log<'_>], snapshot: &Snapshot) -> bool {
-    let own = logs.iter().flat_map(Log::records).filter(|it| it.record.key_text.as_ref() == Some(&write.key));
-    own.filter_map(|record| record.origin).filter(|origin| origin.fate == Some(Fate::Open)).any(|origin| {
-        let mut known = snapshot.transactions.iter();
-        known.any(|it| it.producer_id == origin.producer_id && it.state == TransactionState::PrepareCommit)
+    let producer_id = |entry: &LogRecord| entry.origin.map(|origin| origin.producer_id);
+    let is_committing = |entry: &&LogRecord| {
+        let mut known = snapshot.transactions.iter().filter(|it| it.state == TransactionState::PrepareCommit);
+        fate(entry) == Some(Fate::Open) && known.any(|it| Some(it.producer_id) == producer_id(entry))
+    };
+
+    // The transaction's records are those that come after the markers of the transaction before it.
+    logs.iter().flat_map(Log::records).filter(is_committing).any(|open| {
+        logs.iter().any(|log| {
+            let own = log.records().iter().rev().filter(|entry| producer_id(entry) == producer_id(open));
+            let mut current = own.take_while(|entry| marker_in(entry).is_none() || entry.appended > open.appended);
+            current.any(|entry| entry.record.key_text.as_ref() == Some(&write.key))
+        })
     })
 }
 
@@ -109,11 +119,6 @@ impl Uneven {
     /// The latest job that was written twice, or only partly.
     pub fn latest_harm(&self) -> Option<&UnevenWrite> {
         self.0.iter().rfind(|write| write.is_abandoned || is_repeated(write))
-    }
-
-    /// Whether one of these records belongs to the latest job that was written twice.
-    pub fn repeats_any<'a>(&self, mut records: impl Iterator<Item = &'a LogRecord>) -> bool {
-        self.0.iter().rfind(|write| is_repeated(write)).is_some_and(|write| records.any(|it| is_part_of(write, it)))
     }
 
     /// The latest job whose other record may still follow.

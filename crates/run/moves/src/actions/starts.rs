@@ -3,6 +3,7 @@
 use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec, Workload};
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Moment, Scenario, Time};
+use ordering::Order;
 
 /// The commands of a run that start a client or change its pace or the brokers', oldest first. The scenario's have
 /// sequence 0.
@@ -43,7 +44,7 @@ impl Starts {
         let scripted = scenario.script.iter().map(|it| (Moment { time: Time(it.at.0), sequence: 0 }, &it.command));
         let later = scripted.chain(commands.iter().map(|timed| (timed.moment, &*timed.command)));
         all.extend(later.filter(|(_, command)| is_kept(command)).map(|(at, command)| (at, command.clone())));
-        all.sort_by_cached_key(|(moment, _)| *moment);
+        all.order_by_key(|(moment, _)| *moment);
         Starts(all)
     }
 

@@ -4,6 +4,7 @@
 use engine::scenario::{ConsumerSpec, Plan, Scripted, TopicSpec};
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, InputError, Scenario, Time};
+use ordering::Order;
 
 use crate::variation::carry::{carry, follow_workload};
 use crate::variation::current::{current, topic};
@@ -36,7 +37,7 @@ pub fn additions<'a>(scenario: &'a Scenario, commands: &'a [TimedCommand], until
     let given = commands.iter().filter(|it| adds(&it.command)).map(|it| (it.moment.time, &*it.command));
     let mut all: Vec<_> = scripted.map(|it| (Time(it.at.0), &it.command)).chain(given).collect();
     all.retain(|(time, _)| *time <= until);
-    all.sort_by_cached_key(|(time, _)| *time);
+    all.order_by_key(|(time, _)| *time);
     all
 }
 

@@ -8,6 +8,7 @@ use std::rc::Rc;
 use engine::scenario::{ConsumerApplication, ConsumerSpec, ProducerSpec, Scripted, Workload};
 use engine::timeline::TimedCommand;
 use engine::{Command, Moment, Scenario, Time};
+use ordering::Order;
 
 use crate::variation::calls::{Program, producer_of};
 use crate::variation::clients::{consumer_mut, consumers, has_client, is_member, producers, script};
@@ -74,7 +75,7 @@ impl<'a> Carrier<'a> {
         };
         let switched = SWITCHES.iter().filter_map(|switch| changed(switch.name)).collect();
         let mut script: Vec<&Scripted> = to.script.iter().filter(|entry| to.includes(&entry.only)).collect();
-        script.sort_by_cached_key(|entry| entry.at);
+        script.order_by_key(|entry| entry.at);
         script.reverse();
         let mut carrier = Carrier { from, to, commands, switched, programs: Vec::new(), script, renamed: Vec::new() };
         if changed("transactions").is_some() {

@@ -5,6 +5,7 @@
 
 use engine::scenario::{CommitOrder, ConsumerSpec, ProducerSpec, Scripted};
 use engine::{Command, Duration, Scenario};
+use ordering::Order;
 
 use crate::variation::calls::Program;
 use crate::variation::clients::{consumers, producers, producers_mut, script};
@@ -71,7 +72,7 @@ pub fn set_of_producer(spec: &mut ProducerSpec, id: Option<&str>) {
 
 pub fn set_of_producers(scenario: &mut Scenario, is_on: bool) {
     let mut names: Vec<String> = concerned(scenario).map(|spec| spec.name.clone()).collect();
-    names.sort();
+    names.order();
     names.dedup();
     let needs_calls = is_on && !producers(scenario).any(has_id);
     for name in &names {
@@ -94,7 +95,7 @@ fn add_calls(scenario: &mut Scenario, name: &str) {
         only: spec.only.clone(),
     });
     let mut entries = std::mem::take(&mut scenario.script);
-    entries.sort_by_cached_key(|entry| entry.at);
+    entries.order_by_key(|entry| entry.at);
     let mut complete = |Scripted { at, after_entries, command, only }| {
         program.complete(command).into_iter().map(move |command| Scripted {
             at,

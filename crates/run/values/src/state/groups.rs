@@ -5,6 +5,7 @@ use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::group::GroupState;
 use engine::snapshot::{ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot, MembershipSnapshot};
+use ordering::Order;
 
 use super::transactions::text;
 use super::{Fields, Reading, field_of};
@@ -121,14 +122,14 @@ pub(super) const MEMBERSHIP: Fields<MembershipSnapshot> = &[
 
 fn partitions(list: &[TopicPartition]) -> Reading {
     let mut sorted: Vec<&TopicPartition> = list.iter().collect();
-    sorted.sort();
+    sorted.order();
     Reading::joined(sorted.into_iter())
 }
 
 /// Returns how many partitions each member has, in descending order.
 fn partition_counts(group: &GroupSnapshot) -> Vec<usize> {
     let mut counts: Vec<usize> = group.members.iter().map(|member| member.assigned.len()).collect();
-    counts.sort();
+    counts.order();
     counts.reverse();
     counts
 }

@@ -1,7 +1,5 @@
 //! The values of the `cluster` view.
 
-use std::collections::BTreeSet;
-
 use analysis::cluster::{self, Traffic, partitions};
 use analysis::{Scene, health};
 use engine::snapshot::{BrokerSnapshot, BrokerState};
@@ -63,5 +61,5 @@ fn replicas(scene: &Scene<'_>, id: &str) -> Option<Reading> {
 }
 
 fn racks(scene: &Scene<'_>) -> Option<Reading> {
-    Some(BTreeSet::from_iter(brokers(scene).filter_map(|it| cluster::rack(it, &scene.viewpoint))).len().into())
+    Some(ordering::set(brokers(scene).filter_map(|it| cluster::rack(it, &scene.viewpoint))).len().into())
 }

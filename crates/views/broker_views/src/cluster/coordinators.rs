@@ -47,8 +47,7 @@ impl Kind {
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, space: &Space) {
     // Find the broker that hosts each role.
     let state = model.run.snapshot;
-    let mut hosts =
-        BTreeMap::from([((Kind::Controller, "", None), analysis::cluster::controller(model.run.present()))]);
+    let mut hosts = ordering::map([((Kind::Controller, "", None), analysis::cluster::controller(model.run.present()))]);
     hosts.extend(state.group_offsets.iter().map(|of| ((Kind::Group, &*of.group, None), of.coordinator)));
     hosts.extend(state.groups.iter().map(|of| ((Kind::Group, &*of.group, None), of.coordinator)));
     hosts

@@ -1,12 +1,13 @@
 //! What the cluster view shows, independent of its size: racks, brokers, replicas and clients.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use engine::event::TopicPartition;
 use engine::snapshot::{
     BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot, ProducerSnapshot, Timer, TopicSnapshot,
 };
 use engine::{EventKind, Snapshot};
+use ordering::Order;
 use picture::{Icon, ItemId, Tone};
 use viewkit::layout::Attention;
 use viewkit::{Font, Input, Run, Subject, logs};
@@ -122,12 +123,12 @@ impl<'a> Model<'a> {
         // Sorting the brokers by rack makes each rack a contiguous range.
         let broker = |state: &'a BrokerSnapshot| {
             let mut slots = slots.remove(&state.id).unwrap_or_default();
-            slots.sort();
+            slots.order();
             slots.dedup();
             Broker { state, rack: analysis::cluster::rack(state, &input.subject.viewpoint()), slots }
         };
         let mut brokers: Vec<_> = run.snapshot.brokers.iter().map(broker).collect();
-        brokers.sort_by_key(|broker| (broker.rack.is_none(), broker.rack, broker.state.id));
+        brokers.order_by_key(|broker| (broker.rack.is_none(), broker.rack, broker.state.id));
         let racks =
             brokers.chunk_by(|one, next| one.rack == next.rack).map(|rack| (rack[0].rack, rack.len())).collect();
 
@@ -138,9 +139,9 @@ impl<'a> Model<'a> {
             && clients.iter().any(|client| client.group().is_some());
         if has_group_boxes {
             let groups: Vec<_> = clients.iter().map(Client::group).collect();
-            clients.sort_by_cached_key(|client| groups.iter().position(|group| *group == client.group()));
+            clients.order_by_key(|client| groups.iter().position(|group| *group == client.group()));
         }
-        let keys = Vec::from_iter(BTreeSet::from_iter(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
+        let keys = Vec::from_iter(ordering::set(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
         let attention = Attention::new(input);
         Model { input, run, topics, brokers, racks, clients, has_group_boxes, keys, attention, topic_indexes }
     }
@@ -160,7 +161,7 @@ impl<'a> Model<'a> {
             if of_replicas.contains(key) { Some(0) } else { self.attention.rank(&ItemId::Partition(self.name(*key))) }
         };
         let mut ranked = Vec::from_iter(self.keys.iter().filter_map(|key| Some((rank(key)?, *key))));
-        ranked.sort();
+        ranked.order();
         ranked.into_iter().take(ATTENDED_MAX).map(|(_, key)| key).collect()
     }
 

@@ -1,7 +1,5 @@
 //! Routes the lines (wires) that connect clients to replicas in the cluster view.
 
-use std::collections::BTreeSet;
-
 use picture::{Area, Point, curve, point};
 
 use super::layout::Layout;
@@ -22,7 +20,7 @@ pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat):
     let ends = |index: usize| traffic.flows[index].iter().map(|flow| (flow.key, flow.broker));
     let has_racks = peers.iter().any(|peer| model.clients[*peer].rack.is_some());
     let shares_bus = peers.len() > 1 && !has_racks && peers.iter().all(|peer| ends(*peer).eq(ends(client)));
-    let brokers = BTreeSet::from_iter(flows.iter().map(|flow| flow.broker));
+    let brokers = ordering::set(flows.iter().map(|flow| flow.broker));
     let (edge, end) =
         if is_producer { (layout.brokers.y, seat.bottom()) } else { (layout.brokers.bottom(), seat.y - 2.0) };
 

@@ -1,5 +1,6 @@
 //! Positions the client cards (the boxes that represent clients) of the cluster view, in rows or below their racks.
 
+use ordering::Order;
 use picture::Area;
 use viewkit::Font;
 
@@ -39,9 +40,9 @@ pub fn line_up(model: &Model<'_>, mut clients: Vec<usize>, room: Area, rows: usi
         let producers = model.clients.iter().filter(|client| client.is_producer()).count();
         let turn = |index: usize| index.checked_sub(producers).unwrap_or(index);
         let rank = |index: usize| model.attention.rank(&model.clients[index].item());
-        clients.sort_by_key(|index| (rank(*index).unwrap_or(u8::MAX), turn(*index)));
+        clients.order_by_key(|index| (rank(*index).unwrap_or(u8::MAX), turn(*index)));
         hidden = Some(clients.split_off(capacity - 1));
-        clients.sort();
+        clients.order();
     }
     let places: Vec<_> = clients.into_iter().map(|client| vec![client]).chain(hidden).collect();
     let columns = places.len().div_ceil(rows);

@@ -1,10 +1,9 @@
 //! The wires between the clients and the brokers of the picture, with their rates.
 
-use std::collections::BTreeMap;
-
 use analysis::health::{self, is_under_min_isr};
 use engine::{Event, EventKind};
 use moves::variation::acks_of;
+use ordering::Order;
 
 use super::beats::TOGETHER;
 use super::clients;
@@ -44,7 +43,7 @@ impl Traffic {
     pub fn new(model: &Model<'_>) -> Traffic {
         let measured = analysis::cluster::Traffic::of(&model.input.scene());
         let routes = measured.routes.iter().map(|route| ((route.is_producer, route.client), &route.flows[..]));
-        let routes = BTreeMap::from_iter(routes);
+        let routes = ordering::map(routes);
         let of_client = |client: &Client<'_>| {
             flows(model, client, routes.get(&(client.is_producer(), client.name)).copied().unwrap_or_default())
         };
@@ -73,7 +72,7 @@ fn flows(model: &Model<'_>, client: &Client<'_>, measured: &[analysis::cluster::
         measured.iter().filter_map(|it| flow(model.key(it.topic, it.partition)?, it.broker, it.rate, it.latest));
     let mut flows = Vec::from_iter(drawn);
     if client.is_producer() {
-        flows.sort_by_key(|flow| flow.key);
+        flows.order_by_key(|flow| flow.key);
     }
     flows
 }

@@ -1,7 +1,5 @@
 //! The commands and settings that the replication view offers.
 
-use std::collections::BTreeMap;
-
 use engine::snapshot::ProducerSnapshot;
 use engine::{Command, Event};
 use messages::{Message, msg, tr};
@@ -122,7 +120,7 @@ pub fn of_minimum(model: &Model<'_>) -> Menu {
     const CONFIG: &str = "min.insync.replicas";
     let entry = |value: usize| {
         let value = value.to_string();
-        let set = BTreeMap::from([(CONFIG.to_owned(), value.clone())]);
+        let set = ordering::map([(CONFIG.to_owned(), value.clone())]);
         let topic = Some(model.survey.partition.topic.to_string());
         let action = click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]);
         Segment::new(tr!("Set min.insync.replicas={value}"), action).named(Press::SET_MIN_ISR.with(&value))

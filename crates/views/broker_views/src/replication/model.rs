@@ -8,6 +8,7 @@ pub use analysis::replication::{DURABILITY, Replica};
 use engine::event::Api;
 use engine::snapshot::{ReplicaSnapshot, Timer};
 use engine::{Command, Event, EventKind, NodeId, Time};
+use ordering::Order;
 use picture::{ItemId, Tone};
 use viewkit::layout::Attention;
 use viewkit::{Find, Input, events};
@@ -127,7 +128,7 @@ impl<'a> Model<'a> {
     /// The offsets below the high watermark that only one broker holds.
     pub fn single_copies(&self) -> Range<u64> {
         let mut ends = Vec::from_iter(self.replicas.iter().map(Replica::shared_end));
-        ends.sort();
+        ends.order();
         // The second longest log ends where the second copies end.
         let copied_end = ends.iter().rev().nth(1).copied().unwrap_or(0);
         copied_end.max(self.start()).min(self.high_watermark)..self.high_watermark

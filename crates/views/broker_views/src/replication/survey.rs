@@ -50,8 +50,7 @@ impl<'a> Survey<'a> {
         };
         let events: Vec<&Event> = events.filter(is_relevant).collect();
         let state = last.partition(&partition.topic, partition.partition);
-        let mut brokers: BTreeSet<u32> =
-            BTreeSet::from_iter(state.iter().flat_map(|state| state.replicas.iter().copied()));
+        let mut brokers: BTreeSet<u32> = ordering::set(state.iter().flat_map(|state| state.replicas.iter().copied()));
         let mut producers = BTreeSet::new();
         let mut ends = BTreeMap::new();
         let mut end = 0;

@@ -5,6 +5,7 @@ use engine::snapshot::BrokerSnapshot;
 use engine::{Command, NodeId};
 use moves::actions;
 use moves::actions::{Offer, Verb};
+use ordering::Order;
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point};
 use viewkit::layout::Attention;
 use viewkit::{Font, Offers, font_size, gap, shapes};
@@ -79,9 +80,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             let led = broker.partitions.iter().map(|it| ItemId::partition_of(it.topic, it.number));
             led.chain([ItemId::Broker(broker.id)]).filter_map(|item| attention.rank(&item)).min().unwrap_or(u8::MAX)
         };
-        brokers.sort_by_key(|broker| (rank(broker), broker.outage.is_none(), broker.partitions.is_empty()));
+        brokers.order_by_key(|broker| (rank(broker), broker.outage.is_none(), broker.partitions.is_empty()));
         brokers.truncate(slots - 1);
-        brokers.sort_by_cached_key(|broker| broker.id);
+        brokers.order_by_key(|broker| broker.id);
         picture.add(shapes::omitted(&model.id("more-brokers"), last.inset(4.0, 0.0), &[(hidden, "broker")]));
     }
     let area = |index| Area { height: slot(index).height.min(92.0), ..slot(index) };
@@ -89,7 +90,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     // The branches share a trunk, which the working ones paint over the broken ones.
     if layout.is_wide {
         let mut branches: Vec<_> = brokers.iter().enumerate().collect();
-        branches.sort_by_cached_key(|(_, broker)| broker.outage.is_none());
+        branches.order_by_key(|(_, broker)| broker.outage.is_none());
         for (index, broker) in branches {
             branch(picture, model, broker, area(index), layout.thread.y + PIPE_Y);
         }

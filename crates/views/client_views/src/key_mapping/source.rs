@@ -110,7 +110,7 @@ impl<'a> Source<'a> {
         };
         let grown: BTreeMap<&str, (u64, u32)> = past.iter().filter_map(growth).collect();
         let newest: BTreeMap<&str, _> =
-            BTreeMap::from_iter(snapshot.producers.iter().map(|producer| (&*producer.name, producer)));
+            ordering::map(snapshot.producers.iter().map(|producer| (&*producer.name, producer)));
 
         // A declared producer is usually in the snapshot too. Removing its history ensures that it is listed once.
         let declared = scenario.producers.iter().map(|spec| spec.name.as_str());

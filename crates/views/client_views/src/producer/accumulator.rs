@@ -43,7 +43,7 @@ impl Batch {
         let due = opened + settings.linger;
         let is_held =
             now.batches.iter().any(|it| !it.is_in_flight && it.partition == number && &*it.topic == model.source.topic);
-        let due = (is_held && model.input.now < due && crate::topic::is_running(now)).then_some(due);
+        let due = (is_held && model.input.now < due && flow::process::is_running(now)).then_some(due);
         Some(Batch { record_count: record_count as usize, capacity: capacity.max(record_count) as usize, opened, due })
     }
 }

@@ -16,6 +16,7 @@ use engine::event::{Codec, Decision};
 use engine::scenario::ProducerPlan;
 use engine::snapshot::BrokerState;
 use messages::{bytes, tr, trn};
+use ordering::Order;
 use picture::{Area, Color, Item, ItemId, Part, Picture, Shade, Size, Tone, marks, point, text};
 use viewkit::font_size::{LARGE, SMALL};
 use viewkit::layout::Attention;
@@ -170,7 +171,7 @@ fn drop_columns(model: &Model<'_>, logs: &mut Vec<Log<'_>>, width: f32) -> usize
     let attention = Attention::new(&model.input);
     let rank = |log: &Log<'_>| attention.rank(&ItemId::partition(&log.name)).unwrap_or(u8::MAX);
     let mut places = Vec::from_iter(logs.iter().zip(0..).map(|(log, place)| (rank(log), log.final_end == 0, place)));
-    places.sort();
+    places.order();
     places.truncate(columns);
     let mut numbers = 0_usize..;
     logs.retain(|_| numbers.next().is_some_and(|own| places.iter().any(|(.., place)| *place == own)));
@@ -252,7 +253,7 @@ impl Sheet<'_> {
         let name = model.input.subject.label(&model.source.producer.name);
         let lead = viewkit::role::before_producer(model.input.subject, &model.source.producer.name);
         let (wordings, tone) =
-            match (model.state, model.now.and_then(|now| crate::topic::producer_status(&model.input, now))) {
+            match (model.state, model.now.and_then(|now| flow::producer_status::status(&model.input, now))) {
                 (SendState::Failed(error), _) => (vec![events::exception(error).to_owned()], Tone::Bad),
                 (_, Some(status)) if matches!(status.tone, Tone::Bad | Tone::Warn) => (status.wordings, status.tone),
                 _ => (vec![self.boxes.plan.rules.name.to_owned(), String::new()], Tone::Dim),

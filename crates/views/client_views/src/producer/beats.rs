@@ -28,7 +28,7 @@ pub fn keeps(event: &Event) -> bool {
         | EventKind::CommandApplied { .. }
         | EventKind::MetadataRefreshed { client: NodeId::Producer { .. }, .. }
         | EventKind::PartitionsCreated { .. } => true,
-        _ => crate::topic::missed_response(event).is_some(),
+        _ => flow::producer_status::missed_response(event).is_some(),
     }
 }
 

@@ -14,7 +14,6 @@ use viewkit::{Countdown, Font, Offers, Press, font_size, gap, live, logs, role};
 use super::layout::{Form, Layout};
 use super::model::{KeySource, Model, SendPhase};
 use super::sending::{self, Sending};
-use crate::topic;
 use viewkit::buttons::is_listed;
 
 /// The longest value that is written into the call.
@@ -49,7 +48,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
 
     // The producer's status goes to the left of the controls.
-    let status = model.now.and_then(|now| topic::producer_status(&model.input, now));
+    let status = model.now.and_then(|now| flow::producer_status::status(&model.input, now));
     let state = status.as_ref().map(|status| {
         let words = Font::SMALL_BOLD.fit(room.at(1.0, 0.5), &status.wordings, room.width * 0.6).tone(status.tone).end();
         room.width -= words.width() + 4.0;
@@ -138,7 +137,7 @@ fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Are
 
 /// Draws what the producer waits for at the right end of `room`: new metadata, or else the end of `linger.ms`.
 fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
-    let refresh = model.now.and_then(|now| topic::metadata_refresh(model.run, now, &model.topic));
+    let refresh = model.now.and_then(|now| flow::waits::metadata_refresh(model.run, now, &model.topic));
     let what = [tr!("linger.ms ends" as "countdown"), tr!("Sent" as "countdown")];
     let lingering = if model.phase == SendPhase::Sent { model.batch } else { None };
     let linger = lingering

@@ -1,6 +1,7 @@
 //! Where the producer view puts things: stations side by side, or one below the other on a phone, above the logs.
 
 use messages::tr;
+use ordering::Order;
 use picture::{Area, ItemId, Point, point};
 use viewkit::layout::Attention;
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
@@ -313,7 +314,7 @@ fn attended_partitions(model: &Model<'_>) -> Vec<u32> {
     };
     let numbers = 0..model.topic.lane_count() as u32;
     let mut ranked = Vec::from_iter(numbers.filter_map(|number| Some((rank(number)?, number))));
-    ranked.sort();
+    ranked.order();
     ranked.into_iter().map(|(_, number)| number).collect()
 }
 

@@ -28,7 +28,7 @@ pub fn offers(model: &Model<'_>, key: Option<&str>, encoding: Option<Encoding>) 
         *key_encoding = encoding.filter(|it| *it != Encoding::Utf8).map(|it| it.id());
         *value_bytes = key.is_none().then_some(KEYLESS_VALUE_BYTES);
     }
-    crate::topic::producer_offers(&model.input, name, Some(send))
+    flow::producer_status::offers(&model.input, name, Some(send))
 }
 
 /// Whether commands have decided what the producer sends, so that the scenario's settings may not reach its record.

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{RecordId, TopicPartition};
-use engine::group::{ClientMemberState, GroupEvent, RemovalReason};
+use engine::group::GroupEvent;
 use engine::share::ShareEvent;
-use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
+use engine::transaction::{MarkerKind, TransactionEvent};
 use engine::{Command, Event, EventKind, NodeId};
 use messages::{tr, trn};
 use picture::Tone;
@@ -13,9 +13,9 @@ use viewkit::{Beat, Milestone, Trace};
 
 use super::hashing::READABLE_PER_SECOND;
 use super::in_view::topics_in_view;
-use super::layers::Layers;
-use super::producer_status::missed_response;
-use super::{bookmarks, incidents, milestones};
+use super::milestones;
+use flow::Layers;
+use flow::{bookmarks, incidents, is_decision, partition_of};
 
 /// Events less than this many microseconds apart can be one motion.
 const TOGETHER: u64 = 20_000;
@@ -41,82 +41,8 @@ enum Motion {
 
 type Moment = Option<Milestone>;
 
-pub fn keeps(event: &Event) -> bool {
-    use EventKind as Kind;
-
-    // Internal topics, such as `__consumer_offsets`, are never drawn.
-    if let Some(partition) = partition_of(event) {
-        return !partition.topic.starts_with("__");
-    }
-
-    // Other events are kept if they can change a client, a broker, a topic or a group.
-    incidents::of(event).is_some()
-        || missed_response(event).is_some()
-        || is_decision(event)
-        || matches!(
-            &event.kind,
-            Kind::TopicCreated { .. }
-                | Kind::PartitionsCreated { .. }
-                | Kind::TopicDeleted { .. }
-                | Kind::ProducerStarted { .. }
-                | Kind::ProducerClosed { .. }
-                | Kind::MetadataRefreshed { .. }
-                | Kind::BrokerFenced { .. }
-                | Kind::SendFailed { .. }
-                | Kind::ConsumerFailed { .. }
-                | Kind::CommandApplied { .. }
-                | Kind::BrokerStarted { .. }
-                | Kind::BrokerStopped { .. }
-                | Kind::BrokerPaused { .. }
-                | Kind::BrokerResumed { .. }
-                | Kind::Group(
-                    GroupEvent::AssignmentChanged { .. }
-                        | GroupEvent::GroupStateChanged { .. }
-                        | GroupEvent::OffsetsCommitted { .. }
-                        | GroupEvent::ConsumerClosed { .. }
-                        | GroupEvent::ClientMemberStateChanged { state: ClientMemberState::Stale, .. }
-                        | GroupEvent::CommitReturned { .. }
-                        | GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }
-                )
-                | Kind::Share(
-                    ShareEvent::RecordsPolled { .. }
-                        | ShareEvent::RecordsAcknowledged { .. }
-                        | ShareEvent::LocksExpired { .. }
-                        | ShareEvent::RecordsArchived { .. }
-                        | ShareEvent::ShareStartOffsetMoved { .. }
-                )
-        )
-}
-
-/// Whether a coordinator has just decided how a transaction ends.
-fn is_decision(event: &Event) -> bool {
-    let EventKind::Transaction(TransactionEvent::TransactionStateLogged { state, .. }) = &event.kind else {
-        return false;
-    };
-    matches!(state, TransactionState::PrepareCommit | TransactionState::PrepareAbort)
-}
-
 fn second_of(event: &Event) -> u64 {
     event.moment.time.0 / 1_000_000
-}
-
-fn partition_of(event: &Event) -> Option<&TopicPartition> {
-    match &event.kind {
-        EventKind::BatchAppended { batch, .. } => Some(&batch.partition),
-        EventKind::RecordPartitioned { partition, .. }
-        | EventKind::RecordsRead { partition, .. }
-        | EventKind::HighWatermarkAdvanced { partition, .. }
-        | EventKind::PositionReset { partition, .. }
-        | EventKind::LogStartMoved { partition, .. }
-        | EventKind::LogCleaned { partition, .. }
-        | EventKind::LeaderElected { partition, .. }
-        | EventKind::LeaderLost { partition }
-        | EventKind::IsrChanged { partition, .. }
-        | EventKind::ReassignmentCompleted { partition, .. }
-        | EventKind::Group(GroupEvent::RecordsReadAgain { partition, .. })
-        | EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. }) => Some(partition),
-        _ => None,
-    }
 }
 
 /// What has been seen so far, to tell changes from repeats.
@@ -140,7 +66,7 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
     let topics = topics_in_view(trace.scenario, trace.last, trace.subject, layers, trace.touched);
     let mut seen = Seen::default();
     for event in trace.events {
-        if layers.on_demand.is_some() && matches!(event.kind, EventKind::RecordPartitioned { .. }) {
+        if layers.all_topics && matches!(event.kind, EventKind::RecordPartitioned { .. }) {
             *seen.sends.entry(second_of(event)).or_default() += 1;
         }
         if let EventKind::BatchAppended { batch, .. } = &event.kind {

@@ -8,10 +8,10 @@ use picture::{Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Pict
 use viewkit::{Font, Input, Press, click, logs};
 use world::{Client, Group, World};
 
-use super::brokers;
-use super::layers::Layers;
-use super::model::Model;
-use super::words::Noun;
+use flow::Layers;
+use flow::brokers;
+use flow::model::Model;
+use flow::words::Noun;
 
 /// The height at the bottom for the brokers and the number of clients.
 const FOOT: f32 = 76.0;

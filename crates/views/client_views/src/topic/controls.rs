@@ -3,13 +3,18 @@
 use engine::{Command, Duration};
 use messages::tr;
 use moves::actions::{self, Verb};
-use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Segment, ViewChange};
+use picture::{Action, Control, ControlKind, Item, Segment, ViewChange};
 use viewkit::buttons::is_listed;
 use viewkit::logs::{self, Topic};
 use viewkit::{Offers, Press, events};
 
-use super::model::Model;
-use super::{scale, words};
+use super::scale;
+use flow::Model;
+use flow::consumers::link;
+use flow::words::{self, Noun};
+use parts::Status;
+use picture::Tone;
+use viewkit::shapes;
 
 /// The default value of `default.api.timeout.ms`. An Admin client request fails after this time.
 const ADMIN_TIMEOUT: Duration = Duration::from_secs(60);
@@ -47,15 +52,6 @@ pub fn of_topic(model: &Model<'_>, place: usize, item: Item) -> (Item, Vec<Contr
     }
     controls.extend(key_field(model));
     (offers.attach(item).offers(scale_entry(model)), controls)
-}
-
-/// A button that adds something, and looks like a link.
-pub fn link(model: &Model<'_>, offers: &Offers, (id, title): (&str, &str), verb: Verb, words: &str) -> Option<Control> {
-    let mut button = offers.button(id, title, &[verb]).filter(|_| is_listed(model.input.subject, verb))?;
-    if let ControlKind::Button(_, style) = &mut button.kind {
-        *style = ButtonStyle::text(words, ButtonVariant::Link);
-    }
-    Some(button)
 }
 
 /// Whether a request for more partitions is still waiting for the controller.
@@ -104,4 +100,12 @@ fn scale_entry(model: &Model<'_>) -> Segment {
         Press::SHOW_WHOLE_LOGS
             .entry(tr!("Show the whole logs"), Action::View(ViewChange::Focus(format!("{topic}{}", scale::SUFFIX))))
     }
+}
+
+/// Counts the topics that are not in view.
+pub fn other_topics(model: &Model<'_>) -> Option<(Item, Status)> {
+    let count = Some(model.hidden_topics()).filter(|count| *count > 0)?;
+    let words = Status::new(shapes::more(count, "topic"), Tone::Dim).or(format!("+{}", Noun::Topic.count(count)));
+    let item = Item::new("more-topics").omitting(count as u64, "topic").label(&words.wordings[0]);
+    Some((item, words.or(format!("+{count}"))))
 }

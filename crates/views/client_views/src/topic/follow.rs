@@ -1,21 +1,18 @@
 //! Follows a selected key: numbers its records in send order, and shows the order in which consumers read them.
 
 use analysis::followed::{Arrival, Fault, Followed, LISTED_MAX, faults, latest_numbers};
-use engine::event::Record;
-use engine::snapshot::ProducerSnapshot;
-use engine::{Command, Event};
+use engine::Event;
 use messages::{list, tr};
-use moves::actions;
 use parts::frame::Frame;
 use parts::record::Record as Tile;
-use picture::marks::KeyStyle;
-use picture::{Area, Icon, Item, ItemId, Picture, Point, Text, Tone};
+use picture::{Area, Icon, Item, Picture, Point, Text, Tone};
 use viewkit::logs;
-use viewkit::{Font, Run, font_size, gap, names};
+use viewkit::{Font, font_size, gap, names};
 use world::Plan;
 
-use super::model::{Consumer, Model};
-use super::words;
+use flow::followed::{name, style, wordings};
+use flow::model::{Consumer, Model};
+use flow::words;
 
 /// Limits for the row that shows the read order: the minimum width of a record and the maximum record count.
 const CHIP_MIN: f32 = 40.0;
@@ -24,28 +21,9 @@ const CHIPS_MAX: usize = LISTED_MAX;
 /// The height of one row that shows the read order.
 const ROW: f32 = 58.0;
 
-/// Returns the name under which the user can select all records with this key.
-pub fn name(key: Option<&str>) -> String {
-    key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string())
-}
-
 /// The label of the key, or of the producer.
 fn title<'a>(followed: &Followed<'a>, model: &Model<'a>) -> &'a str {
     followed.sender.map_or(logs::key_label(followed.key), |name| model.input.subject.label(name))
-}
-
-/// Returns the command for the Send button. It sends the selected key with the next value from the producer's workload.
-pub fn next_record(followed: &Followed<'_>, model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Command> {
-    let spec = model.run.scenario.producers.iter().find(|spec| *spec.name == *producer.name);
-    let values = spec.and_then(|spec| spec.workload.as_ref()).map_or(&[][..], |workload| &workload.values);
-    let value = values.get(producer.sent_count as usize).or(values.last()).map_or("order", String::as_str);
-    let send = || actions::record(&producer.name, model.topic().name, followed.key, Some(value), None);
-    followed.sender.is_none().then(send)
-}
-
-/// Returns the style of the followed records, which show their number instead of the key's symbol.
-pub fn style(followed: &Followed<'_>, run: &Run<'_>) -> KeyStyle {
-    KeyStyle { tone: followed.key.map_or(Tone::Accent, |key| run.keys.of(Some(key)).tone), sign: None }
 }
 
 /// Returns the records that a group has read, and will read in `future`. `None` selects all consumers without a group.
@@ -53,14 +31,6 @@ fn read_by<'a>(model: &Model<'a>, group: Option<&str>, future: &'a [Event]) -> V
     let listens = |name: &str| model.consumers.iter().any(|each| belongs(each, group) && each.name == name);
     let arrivals = |followed: &Followed<'a>| followed.arrivals([model.run.past, future], &listens);
     model.followed.as_ref().map(arrivals).unwrap_or_default()
-}
-
-/// The wordings of a followed record: its number, and also its value if that fits.
-pub fn wordings(record: &Record, number: usize) -> Vec<String> {
-    let value = logs::described_value(record).unwrap_or("null".to_owned());
-    let value: String = value.chars().take(24).filter(|sign| !sign.is_control()).collect();
-    let words = if logs::has_own_value(record) { &value } else { logs::key_of(record).unwrap_or(&value) };
-    vec![format!("#{number} {words}").trim_end().to_owned(), format!("#{number}"), number.to_string()]
 }
 
 /// Returns the key of these records if they all have the same key.

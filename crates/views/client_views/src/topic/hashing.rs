@@ -10,7 +10,7 @@ use viewkit::events::{self, Sent};
 use viewkit::logs;
 use world::Dial;
 
-use super::model::Model;
+use flow::model::Model;
 
 /// The highest record rate at which a user can still read the calculation for each record.
 pub const READABLE_PER_SECOND: usize = 6;

@@ -6,7 +6,7 @@ use picture::Tone;
 use viewkit::terms::Term;
 use viewkit::{Milestone, Trace, events};
 
-use super::incidents;
+use flow::incidents;
 
 /// A key moment names this many consumers, and counts the others.
 const NAMED_MAX: usize = 3;

@@ -1,21 +1,16 @@
 //! Draws what stands in the free places of the lanes, and the request with which a transaction ends.
 
-use analysis::spans::Kind;
-use audit::Harm;
 use engine::snapshot::TransactionSnapshot;
-use engine::transaction::{ClientState, TransactionState};
 use messages::tr;
-use parts::record::State;
-use parts::row::Cell;
 use parts::wire::{self, Look};
 use picture::{Area, Item, ItemId, Picture, Tone, marks};
-use viewkit::logs::{self, Log};
-use viewkit::{Countdown, Font, Wait, font_size, harm, path};
-use world::{PlacedLane, Plan};
+use viewkit::logs::Log;
+use viewkit::{Countdown, Font, Wait, font_size};
+use world::Plan;
 
-use super::model::Model;
-use super::spans::Marking;
-use super::{blank, lanes, producers, records, waits};
+use super::blank;
+use flow::brokers::ending;
+use flow::{Model, lanes, waits};
 
 /// Whether there are neither records nor clients, so that each lane describes its partition instead.
 fn is_idle(model: &Model<'_>) -> bool {
@@ -54,50 +49,6 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
             let line = Area { width: line.width.min(620.0), ..line };
             Countdown { id: &id, what, since: wait.since, until: wait.until }.draw(picture, &model.input, line);
         }
-        draw_lost(picture, model, lane);
-        if model.is_named("deleted:") {
-            logs::keep_name(picture, &format!("deleted:{}", log.name), lane.row.place(0), Tone::Dim);
-        }
-    }
-    if let Some(code) = model.layers.on_demand {
-        (code.draw_requests)(picture, model, plan);
-    }
-
-    // A text can point at these even while nothing has that name.
-    for kind in [Kind::BeforeStart, Kind::Harmed(Harm::Reprocessed)] {
-        logs::keep_name(picture, kind.name(), plan.logs(), kind.tone());
-    }
-    for name in &model.input.subject.named {
-        let has_reader = |reader: &str| {
-            model.readers.iter().any(|it| it.name == reader) || model.consumers.iter().any(|it| it.name == reader)
-        };
-        if name
-            .split_once(':')
-            .is_some_and(|(kind, reader)| matches!(kind, "position" | "committed") && has_reader(reader))
-        {
-            logs::keep_name(picture, name, plan.logs(), Tone::Ink);
-        }
-    }
-}
-
-/// Draws each lost record as a ghost, until another record takes its offset.
-fn draw_lost(picture: &mut Picture, model: &Model<'_>, lane: &PlacedLane<'_>) {
-    // In an incident, a ghost would give the cause away.
-    if model.run.audit.count(Harm::Lost) == 0 || model.input.subject.symptom.is_some() {
-        return;
-    }
-    let log = model.log(lane.key);
-    let findings = model.run.audit.findings(Harm::Lost);
-    let free = lane.row.cells.iter().filter(|(cell, _)| *cell == Cell::Free);
-    for (offset, (_, area)) in (log.end..).zip(free).skip(usize::from(lane.lane.awaited.is_some())) {
-        let finding = findings.iter().rfind(|it| log.is(&it.partition) && it.offset == Some(offset));
-        let Some(record) = finding.and_then(|finding| finding.record.as_ref()) else { continue };
-        let mut tile = records::tile(model, record).in_state(State::Lost);
-        tile.badge = Some(records::badge(Harm::Lost));
-        let label = tr!("Offset {offset}: {content}", content = logs::key_label(logs::key_of(record)));
-        let label = tr!("{first}, {second}", first = label, second = harm::word(Harm::Lost));
-        let item = Item::new(format!("ghost:{}@{offset}", log.name)).with_all(tile.parts(*area)).label(label);
-        picture.add(item.of_record(path::place_of(&log.name, offset, record)).inside(log.id()));
     }
 }
 
@@ -121,20 +72,6 @@ fn description(model: &Model<'_>, log: &Log<'_>, area: Area) -> Option<Item> {
     Some(Item::new(format!("description:{}", log.name)).with(line).label(fields.join(", ")).inside(log.id()))
 }
 
-/// The word for how a coordinator is ending a transaction, and the state of a producer that has asked for that.
-pub fn ending(known: &TransactionSnapshot) -> Option<(&'static str, ClientState)> {
-    let of_state = |state: TransactionState| match state {
-        TransactionState::PrepareCommit => {
-            Some((tr!("Commit" as "end of a transaction"), ClientState::CommittingTransaction))
-        }
-        TransactionState::PrepareAbort => {
-            Some((tr!("Abort" as "end of a transaction"), ClientState::AbortingTransaction))
-        }
-        _ => None,
-    };
-    of_state(known.state).or_else(|| of_state(known.pending_state?))
-}
-
 pub fn draw_requests(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
     model.run.snapshot.transactions.iter().for_each(|known| draw_request(picture, model, plan, known));
 }
@@ -146,11 +83,11 @@ fn draw_request(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>, known
         now.producer_id == Some(known.producer_id) && now.client_state == Some(calling)
     };
     let caller = model.producers.iter().position(|producer| producer.now.is_some_and(is_caller));
-    let start = caller.and_then(|place| plan.avatar(&producers::avatar_id(model, place)));
+    let start = caller.and_then(|place| plan.avatar(&flow::clients::avatar_id(model, place)));
     let broker = known.coordinator.and_then(|id| picture.item(&ItemId::Broker(id).to_string())?.body());
     let Some((start, broker)) = start.zip(broker) else { return };
 
-    let id = producers::request_id(known);
+    let id = flow::clients::request_id(known);
     let area = Area::around(broker.at(0.5, 0.0).offset(0.0, -4.0), marks::pill_width(word, font_size::SMALL), 16.0);
     let way = plan.way_to_broker(start, area.center());
     let request = Item::new(&id).with_all(marks::pill(area, word, font_size::SMALL, Tone::Accent, true));

@@ -5,18 +5,21 @@ use std::ops::Range;
 
 use analysis::spans::Kind;
 use messages::{tr, trn};
+use ordering::Order;
 use parts::row::Row;
 use picture::{Area, Color, Item, ItemId, Part, Picture, Shade, Tone};
 use viewkit::Font;
 use viewkit::logs::{self, Log};
 use world::Plan;
 
-use super::model::Model;
-use super::spans::{Marking, is_in};
-use super::{backlog, words};
+use flow::spans::{Marking, is_in};
+use flow::{Model, backlog, words};
 
 /// Ends a focus that asks for whole logs, as in `orders:whole`. No topic has a colon in its name.
 pub const SUFFIX: &str = analysis::topics::WHOLE;
+/// With the backlog, a stream's logs are drawn to scale once one that is read is longer than this, or half if it is
+/// about the pace of consumers.
+const STREAMED_MAX: u64 = 24;
 /// Bars show their single records from this many pixels each, up to so many in all.
 const TICKS: (f32, u64) = (4.0, 320);
 /// The most keys that a bar is divided between.
@@ -27,6 +30,22 @@ const CORNER: f32 = 6.0;
 struct Lane<'a, 'b> {
     log: Log<'a>,
     row: &'b Row,
+}
+
+/// Whether the focus asks for whole logs, or the picture is about the backlog of a long stream.
+pub fn is_wanted(model: &Model<'_>) -> bool {
+    let run = model.run;
+    let subject = model.input.subject;
+    if let Some(focus) = &subject.focus {
+        return focus.ends_with(SUFFIX);
+    }
+    let is_about_pace = run.scenario.consumers.iter().any(|spec| spec.processing.is_some());
+    model.layers.backlog
+        && subject.selection.is_none()
+        && !model.consumers.is_empty()
+        && run.last.share_consumers.is_empty()
+        && run.scenario.producers.iter().any(|spec| spec.workload.is_some())
+        && model.topic().lanes().any(|log| log.final_end > STREAMED_MAX / if is_about_pace { 2 } else { 1 })
 }
 
 /// The offsets that a lane spans. It doubles as the logs grow, so that early bars are not slivers.
@@ -90,7 +109,7 @@ fn stretch(id: String, area: Area, fill: Color, wordings: &[String]) -> Item {
 fn spans(model: &Model<'_>, lane: &Lane<'_, '_>) -> Vec<Item> {
     let log = &lane.log;
     let mut spans = Vec::from_iter(model.spans.iter().filter(|span| is_in(span, log)));
-    spans.sort_by_cached_key(|span| span.offsets.start);
+    spans.order_by_key(|span| span.offsets.start);
     let mut items = Vec::new();
     let mut reached = log.start;
     for span in spans {
@@ -107,7 +126,7 @@ fn spans(model: &Model<'_>, lane: &Lane<'_, '_>) -> Vec<Item> {
         if kind != Kind::Replayed {
             item.parts[0] = item.parts[0].clone().stroke(kind.tone(), 1.5);
         }
-        items.push(item.named(kind.name(), kind.tone()).label(super::spans::label(span)).inside(log.id()));
+        items.push(item.named(kind.name(), kind.tone()).label(flow::spans::label(span)).inside(log.id()));
     }
     items
 }
@@ -160,7 +179,7 @@ fn key_list(model: &Model<'_>, lane: &Lane<'_, '_>, area: Area) -> Option<Item> 
     }
     let mut keys = Vec::from_iter(key_counts(&lane.log)?.into_keys().filter(|key| !key.is_empty()));
     // This puts `user-2` before `user-10`.
-    keys.sort_by_cached_key(|key| key.len());
+    keys.order_by_key(|key| key.len());
     let wording = |count: usize| {
         let named = keys[..count].join(", ");
         if count < keys.len() { tr!("{keys} and others", keys = named) } else { named }

@@ -7,11 +7,12 @@ use engine::share::{AcknowledgeType, RecordState, ShareEvent};
 use engine::snapshot::{InFlightRecord, SharePartitionSnapshot};
 use messages::{Message, msg, tr};
 use parts::Status;
-use parts::record::{Record, State};
-use picture::{Icon, Item, Tone};
+use parts::record::State;
+use picture::{Icon, Tone};
 use viewkit::logs::Log;
+use world::{Content, Entry};
 
-use super::model::{Consumer, Model};
+use flow::model::{Consumer, Model};
 
 /// Returns the consumer that has acquired or accepted a record.
 fn member<'a, 'b>(model: &'b Model<'a>, record: &InFlightRecord) -> Option<&'b Consumer<'a>> {
@@ -21,7 +22,8 @@ fn member<'a, 'b>(model: &'b Model<'a>, record: &InFlightRecord) -> Option<&'b C
 
 /// Shows a record's state in the focused share group, or else in the first one. Only a record below the high watermark
 /// can be delivered, so only that has a state.
-pub fn mark(model: &Model<'_>, log: &Log<'_>, offset: u64, item: &mut Item, tile: &mut Record) {
+pub fn mark(model: &Model<'_>, log: &Log<'_>, offset: u64, Entry { item, content, .. }: &mut Entry) {
+    let (Content::Record(tile) | Content::Unknown(tile)) = content else { return };
     let shares = model.run.snapshot.share_partitions.iter().filter(|share| log.is(&share.partition));
     let Some(share) = shares.min_by_key(|share| !model.is_focused(&share.group)) else { return };
     let Some(record) = record_at(model, share, offset).filter(|_| offset < log.high_watermark) else { return };

@@ -1,29 +1,21 @@
 //! Describes the topic view for screen readers.
 
 use analysis::{bundles, spans, topics};
-use engine::event::TopicPartition;
 use messages::{list, tr, trn};
-use viewkit::logs::{self, Log, Topic};
-use viewkit::{Input, Run, explain};
+use viewkit::logs::{self, Topic};
 
-use super::client_topics::{assigned, is_share};
-use super::model::Model;
-use super::words::{self, Noun};
+use flow::client_topics::{assigned, is_share};
+use flow::model::Model;
+use flow::words::{self, Noun};
 
 /// Consumers that the summary names one by one.
 const NAMED_MAX: usize = 3;
-
-/// The number of records in a log. Transaction markers are not records.
-pub fn record_count(run: &Run<'_>, log: &Log<'_>) -> u64 {
-    let partition = TopicPartition { topic: log.topic.into(), partition: log.number };
-    log.state.map_or(0, |state| explain::record_count(run.timeline().evidence(), &partition, state))
-}
 
 /// Describes the first topic and its consumers, followed by any problems.
 pub fn describe(model: &Model<'_>) -> String {
     let topic = model.topic();
     let mut sentences = Vec::from_iter(model.layers.all_topics.then(|| inventory(model)));
-    sentences.push(of_topic(&model.input, topic));
+    sentences.push(of_topic(model, topic));
     let count = |name| spans::count(&model.spans, topic.name, name) + spans::count(&model.emptied, topic.name, name);
     if let records @ 1.. = count("skipped") {
         sentences.push(tr!("Records skipped: {records}."));
@@ -39,9 +31,10 @@ pub fn describe(model: &Model<'_>) -> String {
 }
 
 /// Says what a topic contains, and how far its consumers have read.
-fn of_topic(input: &Input<'_>, topic: &Topic<'_>) -> String {
+fn of_topic(model: &Model<'_>, topic: &Topic<'_>) -> String {
+    let input = &model.input;
     let run = input.run();
-    let records: u64 = topic.logs().map(|log| record_count(run, &log)).sum();
+    let records: u64 = topic.logs().map(|log| model.record_count(&log)).sum();
     let in_flight = bundles::in_flight(&logs::bundles(input), topic.name);
 
     let mut readers = Vec::new();

@@ -15,7 +15,7 @@ use viewkit::{Beat, Trace};
 use crate::ownership::{Kind, Roster, process_change};
 
 const STEP_MILLIS: u32 = 250;
-const MOMENT_MILLIS: u32 = 600;
+const MOMENT_MILLIS: u32 = 700;
 /// The maximum number of polls that are marked on the time bar.
 const LABELLED_POLLS_MAX: usize = 12;
 
@@ -26,7 +26,7 @@ pub fn keeps(event: &Event) -> bool {
     match &event.kind {
         EventKind::RecordsRead { .. } | EventKind::CommandApplied { .. } | EventKind::Group(_) => true,
         EventKind::PositionReset { .. } => true,
-        other => incident(other).is_some(),
+        other => incident(other).is_some() || flow::keeps(event),
     }
 }
 

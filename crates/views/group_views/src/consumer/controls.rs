@@ -1,4 +1,4 @@
-//! The controls (switches) in the consumer view's header, and the buttons in a consumer's box (card).
+//! The controls (switches) in the consumer view's header, and the buttons in a consumer's row.
 
 use config_keys::names::POLL_RECORDS;
 use messages::tr;

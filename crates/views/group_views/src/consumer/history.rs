@@ -1,4 +1,4 @@
-//! Draws a consumer's history as a chain of timestamped steps, in place of its empty record boxes.
+//! Draws a consumer's history as a chain of timestamped steps.
 
 use std::ops::Range;
 
@@ -10,6 +10,8 @@ use super::member::Member;
 use super::model::Model;
 use super::steps::{self, Kind, Step};
 
+pub const LAYER: &str = "history";
+pub const HEIGHT: f32 = 60.0;
 const DETAIL_MAX: f32 = 130.0;
 const PADDING_MAX: f32 = 44.0;
 const ARROW: f32 = 12.0;
@@ -70,7 +72,7 @@ pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> 
     let mut cell = Area { height: row.height - if has_times { TIME_HEIGHT } else { 0.0 }, ..row };
 
     // Draw each step as a box, with its time below it and an arrow from the previous step.
-    let mut item = Item::new(format!("history:{}", member.name)).named("batch", Tone::Ink);
+    let mut item = Item::new(format!("history:{}", member.name));
     let mut words = Vec::new();
     for step @ Step { title, detail, tone, .. } in shown {
         cell.width = width(step) + padding - ARROW;

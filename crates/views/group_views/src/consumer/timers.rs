@@ -1,53 +1,41 @@
-//! Draws the timers at the bottom of a consumer's box (card): the poll deadline, the next commit and any other
-//! countdown.
+//! A consumer's timers: its countdown, its next commit, its heartbeats and its poll deadline.
 
+use config_keys::names::POLL_RECORDS;
+use config_keys::{Configured, Key};
 use engine::snapshot::{ConsumerState, Owner, Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::tr;
-use picture::{Area, Item, ItemId, Picture, Shade, Tone};
+use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone};
 use viewkit::explain::RunEntity;
-use viewkit::status::{self, Part};
-use viewkit::{Countdown, Font, Wait, gap, shapes};
+use viewkit::status;
+use viewkit::{Countdown, Font, Wait, shapes};
 
+use super::calls::{CALLBACKS, Calls};
+use super::controls;
 use super::member::Member;
 use super::model::Model;
 use crate::situation;
 
+pub const HEARTBEATS: &str = "heartbeats";
 pub const DEADLINE: &str = "deadline";
+const HEART_WIDTH: f32 = 22.0;
+/// How long the heart icon is enlarged before each heartbeat, in microseconds.
+const PULSE: u64 = 700_000;
 
-const TWO_LINES_FROM: f32 = 36.0;
-
-pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut area: Area) {
+/// What a consumer is waiting for, or others because of it: a session timeout first, and then the poll timeout.
+pub fn wait(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
     let input = &model.input;
     let timers = input.run().snapshot.timers_of_consumer(member.name);
-    let timers = Vec::from_iter(timers.filter(|timer| timer.until > input.now));
-
-    // A session timeout or the initial rebalance delay takes the whole area.
+    let timers = Vec::from_iter(timers.filter(|timer| timer.until > input.now && input.shows_future));
     let session = timers.iter().copied().find(|it| matches!(it.kind, TimerKind::Session | TimerKind::OldSession));
     if let Some(timer) = session.or_else(|| initial_delay(model, member)) {
-        return Wait::on_owner(timer, format!("session:{}", member.name)).draw(picture, input, area);
+        return Some(Wait::on_owner(timer, format!("session:{}", member.name)));
     }
     if !member.state.is_alive() || member.state == ConsumerState::Frozen {
-        return;
+        return None;
     }
-
-    // The poll deadline takes the left part, if it is requested or at risk.
-    let is_wanted = member.is_late || member.state == ConsumerState::TimedOut || input.subject.shows(DEADLINE);
-    if is_wanted && let Some(limit) = member.poll.interval_max {
-        let (left, right) = area.split_left(area.width * if area.width >= 600.0 { 0.6 } else { 0.44 }, 14.0);
-        picture.add(deadline(input.now, member, limit, left).inside(ItemId::consumer(member.name)));
-        area = right;
-    }
-
-    // The remaining part shows what the consumer is waiting for, or else its next commit.
-    let line = Area::around(area.center(), area.width, area.height.min(TWO_LINES_FROM));
-    if let Some(timer) = timers.iter().find(|it| matches!(it.kind, TimerKind::PollInterval | TimerKind::PollCheck)) {
-        Wait::on_owner(timer, format!("poll:{}", member.name)).draw(picture, input, line);
-    } else if let Some(wait) = awaited(model, member) {
-        wait.draw(picture, input, line);
-    } else {
-        picture.add(commit(input.now, member, area).inside(ItemId::consumer(member.name)));
-    }
+    let poll = timers.iter().find(|it| matches!(it.kind, TimerKind::PollInterval | TimerKind::PollCheck));
+    poll.map(|timer| Wait::on_owner(timer, format!("poll:{}", member.name))).or_else(|| awaited(model, member))
 }
 
 fn initial_delay<'a>(model: &Model<'a>, member: &Member<'_>) -> Option<&'a Timer> {
@@ -59,7 +47,8 @@ fn initial_delay<'a>(model: &Model<'a>, member: &Member<'_>) -> Option<&'a Timer
 /// The countdown of the transaction or the broker that this consumer waits for. Other members have their own.
 fn awaited(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
     let input = &model.input;
-    if !input.shows_future || status::part(input, &RunEntity::Consumer(member.name.into())) != Some(Part::Waits) {
+    if !input.shows_future || status::part(input, &RunEntity::Consumer(member.name.into())) != Some(status::Part::Waits)
+    {
         return None;
     }
     let leading = input.leading()?;
@@ -68,6 +57,81 @@ fn awaited(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
     }
     let wait = situation::countdown(&leading)?;
     Some(Wait { id: format!("{}:{}", wait.id, member.name), ..wait })
+}
+
+/// Whether the rows have a line for heartbeats, the deadline, the fetch buffer and calls.
+pub fn has_line(model: &Model<'_>) -> bool {
+    let subject = model.input.subject;
+    [HEARTBEATS, DEADLINE, CALLBACKS]
+        .iter()
+        .any(|layer| subject.shows(layer) || subject.named.iter().any(|it| it == layer))
+}
+
+/// The size of the fetch buffer, if it holds records and the consumer sets `max.poll.records` or a fetch config.
+fn buffered(member: &Member<'_>) -> Option<String> {
+    let count = member.membership().map_or(0, |it| it.buffered_count);
+    let mut configs = member.spec.iter().flat_map(|spec| spec.configs.keys());
+    let is_wanted = configs.any(|name| name == POLL_RECORDS || name.contains("fetch."));
+    (is_wanted && count > 0).then(|| tr!("Fetch buffer: {count}", count = messages::grouped(count)))
+}
+
+/// Draws the line of details. If the calls are too long for their share of it, the deadline gives way.
+pub fn draw_line(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut line: Area, calls: Option<Calls>) {
+    let subject = model.input.subject;
+    let id = ItemId::consumer(member.name).to_string();
+    let is_polling = member.state.is_alive() && member.state != ConsumerState::Frozen;
+    let is_wanted = member.is_late || member.state == ConsumerState::TimedOut || subject.shows(DEADLINE);
+    let limit =
+        member.poll.interval_max.filter(|_| is_polling && is_wanted && (calls.is_none() || line.width >= 800.0));
+    if subject.shows(HEARTBEATS) {
+        let is_alone = limit.is_none() && calls.is_none();
+        let own;
+        (own, line) = line.split_left(
+            if is_alone {
+                line.width
+            } else if line.width >= 560.0 {
+                116.0
+            } else {
+                HEART_WIDTH + 2.0
+            },
+            4.0,
+        );
+        picture.add(heart(model, member, own).inside(&id));
+    }
+    if let Some(limit) = limit {
+        let own;
+        (own, line) = line.split_left(if calls.is_some() { line.width * 0.4 } else { line.width }, 12.0);
+        picture.add(deadline(model.input.now, member, limit, own).inside(&id));
+    }
+    calls.into_iter().for_each(|calls| picture.add(calls.item(member, line)));
+}
+
+fn heart(model: &Model<'_>, member: &Member<'_>, area: Area) -> Item {
+    let due = if member.state.sends_heartbeats() { member.membership().and_then(|it| it.heartbeat_due) } else { None };
+
+    // Java and librdkafka have a heartbeat thread. Some other libraries send heartbeats from the processing thread.
+    let has_thread = member.membership().is_some_and(|it| it.is_librdkafka) || controls::library(member) == "java";
+    let tuned = member.spec.as_ref().filter(|spec| spec.configs.contains_key(Key::SessionTimeout.name()));
+    let timeout = tuned.and_then(|spec| spec.number(Key::SessionTimeout));
+    let timeout = timeout.map(|millis| messages::short_duration(millis * 1_000));
+    let threaded = tr!("A separate thread sends heartbeats");
+    let timed = timeout
+        .map_or(threaded.to_owned(), |time| tr!("A separate thread sends heartbeats. session.timeout.ms is {time}"));
+    let (wordings, icon, tone) = match due {
+        Some(_) if has_thread => ([timed.as_str(), tr!("Heartbeats"), ""], Icon::Heart, Tone::Good),
+        Some(_) => ([tr!("Heartbeats"), "", ""], Icon::Heart, Tone::Good),
+        None => ([tr!("No heartbeats"), "", ""], Icon::Cross, Tone::Dim),
+    };
+
+    // The heart grows shortly before each heartbeat.
+    let radius = if due.is_some_and(|due| due.since(model.input.now).0 <= PULSE) { 10.0 } else { 8.0 };
+    let (badge, rest) = area.split_left(HEART_WIDTH, 2.0);
+    Item::new(format!("heartbeat:{}", member.name))
+        .with(Part::circle(badge.center(), radius).fill(tone.shade(Shade::Tint)))
+        .with(Part::icon(icon, badge.center(), radius + 2.0, tone))
+        .with(Font::SMALL.left(rest, &wordings).dim())
+        .named(HEARTBEATS, tone)
+        .label(wordings[0])
 }
 
 fn deadline(now: Time, member: &Member<'_>, limit: Duration, area: Area) -> Item {
@@ -93,60 +157,51 @@ fn deadline(now: Time, member: &Member<'_>, limit: Duration, area: Area) -> Item
     };
 
     // Draw the text above a progress bar.
-    let rows = if area.height >= TWO_LINES_FROM {
-        area.inset(0.0, 5.0).split_top(16.0, 5.0)
-    } else {
-        area.split_top(15.0, 1.0)
-    };
+    let (line, below) = area.split_top(15.0, 1.0);
     Item::new(format!("deadline:{}", member.name))
-        .with_all(shapes::progress(rows.1, elapsed.unwrap_or(0) as f32 / limit.0.max(1) as f32, tone))
-        .with(Font::SMALL.left(rows.0, &wordings).tone(if tone == Tone::Dim { Tone::Ink } else { tone }))
+        .with_all(shapes::progress(
+            Area { height: 4.0, ..below },
+            elapsed.unwrap_or(0) as f32 / limit.0.max(1) as f32,
+            tone,
+        ))
+        .with(Font::SMALL.left(line, &wordings).tone(if tone == Tone::Dim { Tone::Ink } else { tone }))
         .named(DEADLINE, Tone::Ink)
         .label(&wordings[0])
         .counting()
 }
 
-/// Draws a label that says when the next commit will be sent.
-fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
-    let mut item = Item::new(format!("commit:{}", member.name)).named("commit", Tone::Accent).counting();
-    let is_tall = area.height >= TWO_LINES_FROM;
+/// Says when the next commit is sent, and how many records wait in the fetch buffer. Where `is_quiet`, a screen reader
+/// alone is told of a consumer that commits in the usual way.
+pub fn commit(model: &Model<'_>, member: &Member<'_>, line: Area, is_quiet: bool) -> Item {
+    let now = model.input.now;
     let poll = &member.poll;
-
-    // Without a commit timer, the label says how the consumer commits.
-    let mut wordings = match member.commit_order() {
-        _ if member.state == ConsumerState::TimedOut => [tr!("Must rejoin before it can commit"), tr!("Must rejoin")],
-        Some("before") => [tr!("Commits before processing"), tr!("Commits first")],
-        Some("after") => [tr!("Commits after processing"), tr!("Commits afterward")],
-        Some("manual") => [tr!("Auto-commit is off"), tr!("No auto-commit")],
-        _ => [tr!("Auto-commit is on"), tr!("Auto-commit")],
-    }
-    .map(str::to_owned);
-
-    // With a commit timer, a ring and the label count down to the next auto-commit.
-    let timer = poll.commit_due.zip(poll.commit_interval);
-    if member.state != ConsumerState::TimedOut
-        && let Some((until, interval)) = timer
-    {
-        let countdown = Countdown { id: "", what: &[], since: Time(until.0.saturating_sub(interval.0)), until };
-        let (ring, rest) = area.split_left(if is_tall && area.width >= 220.0 { 32.0 } else { 18.0 }, gap::MEDIUM);
-        let [track, arc] = countdown.ring(now, ring.center(), ring.width / 2.0 - 2.0);
-        item = item.with(track.stroke(Tone::Accent.shade(Shade::Tint), 3.0)).with(arc.stroke(Tone::Accent, 3.0));
-        wordings = match countdown.time_left(now) {
-            left if until > now => [tr!("Next auto-commit in {left}"), tr!("Commit in {left}")],
-            _ => [tr!("Auto-commit pending"), tr!("Commit pending")].map(str::to_owned),
-        };
-        area = rest;
-
-        // A second line says where the client sends its auto-commits from.
-        if is_tall {
-            let rule = if poll.commits_in_background {
-                [tr!("Sent in the background"), tr!("In the background")]
-            } else {
-                [tr!("Sent only inside poll()"), tr!("Only in poll()")]
-            };
-            item = item.with(Font::SMALL.left(rest.inset(0.0, 3.0).row(1, 2, 0.0), &rule).dim());
-            area = rest.inset(0.0, 3.0).row(0, 2, 0.0);
+    let timer = poll.commit_due.zip(poll.commit_interval).filter(|_| member.state != ConsumerState::TimedOut);
+    let rule = if poll.commits_in_background { tr!("Sent in the background") } else { tr!("Sent only inside poll()") };
+    let mut wordings = match (timer, member.commit_order()) {
+        (Some((until, interval)), _) if until > now => {
+            let since = Time(until.0.saturating_sub(interval.0));
+            let left = Countdown { id: "", what: &[], since, until }.time_left(now);
+            let next = tr!("Next auto-commit in {left}");
+            vec![format!("{next} · {rule}"), next, tr!("Commit in {left}")]
         }
-    }
-    item.with(Font::SMALL_BOLD.left(area, &wordings).tone(Tone::Accent)).label(&wordings[0])
+        (timer, order) => Vec::from(
+            match order {
+                _ if timer.is_some() => [tr!("Auto-commit pending"), tr!("Commit pending")],
+                _ if member.state == ConsumerState::TimedOut => {
+                    [tr!("Must rejoin before it can commit"), tr!("Must rejoin")]
+                }
+                Some("before") => [tr!("Commits before processing"), tr!("Commits first")],
+                Some("after") => [tr!("Commits after processing"), tr!("Commits afterward")],
+                Some("manual") => [tr!("Auto-commit is off"), tr!("No auto-commit")],
+                _ => [tr!("Auto-commit is on"), tr!("Auto-commit")],
+            }
+            .map(str::to_owned),
+        ),
+    };
+    wordings.splice(..0, buffered(member).map(|buffer| format!("{buffer} · {}", wordings[wordings.len() - 1])));
+    let item = Item::new(format!("commit:{}", member.name)).named("commit", Tone::Ink).label(&wordings[0]).counting();
+    let is_said =
+        !is_quiet || member.commit_order() != Some("auto") || model.input.subject.named.iter().any(|it| it == "commit");
+    let words = Font::SMALL.whole(line.at(0.0, 0.5), &wordings, line.width).filter(|_| is_said);
+    item.with(Part::rect(line, 0.0)).with_all(words.map(picture::Text::dim))
 }

@@ -4,6 +4,7 @@
 //! so tiles travel from one step of a history to the next.
 
 use assignlab::{Assignor, Outcome, Settings, Step, TopicPartition};
+use ordering::Order;
 use picture::{Area, Item, ItemId, Part, Picture, Size, Tone, marks};
 use viewkit::{Font, gap};
 
@@ -126,7 +127,7 @@ impl Lane<'_> {
         let rank = |own: TopicPartition| {
             if self.settings.has_links { own.partition } else { u32::from(self.has_arrived(position, own)) }
         };
-        held.sort_by_key(|&own| (rank(own), own));
+        held.order_by_key(|&own| (rank(own), own));
         held
     }
 

@@ -2,6 +2,7 @@
 
 use engine::Time;
 use messages::{Language, tr, trn};
+use ordering::Order;
 use picture::{Action, Area, Item, Part, Picture, Tone, point};
 use viewkit::labels::Space;
 use viewkit::shapes::Pill;
@@ -127,7 +128,7 @@ fn pin_label(model: &Model<'_>, change: &Change) -> String {
     let near = model.activities[first..].iter().take_while(|activity| activity.time().since(change.time).0 <= TOGETHER);
     let partitions = near.filter(|activity| activity.kind == change.kind).flat_map(|activity| activity.partitions);
     let mut rows: Vec<usize> = partitions.filter_map(|partition| model.ledger.place(partition)).collect();
-    rows.sort();
+    rows.order();
     change.kind.sentence_with(&model.roster.list(&change.members), change.members.len(), &model.ledger.list(&rows))
 }
 
@@ -144,7 +145,7 @@ fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
     if !has_future {
         changes.reverse();
     }
-    changes.sort_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
+    changes.order_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
 
     // The id is in English, so that it is the same in every language.
     let pin = |change: &Change| {

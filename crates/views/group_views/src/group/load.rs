@@ -4,6 +4,7 @@
 
 use analysis::groups::{Member, percent};
 use messages::tr;
+use ordering::Order;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone, point, text};
 use viewkit::layout::Attention;
 use viewkit::{Font, font_size};
@@ -41,10 +42,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         let attention = Attention::new(model.input);
         let rank =
             |member: &&Member<'_>| folding::rank(&attention, &ItemId::consumer(model.roster.names[member.place]));
-        shown.sort_by(|one, other| load(other).total_cmp(&load(one)));
+        shown.order_by(|one, other| load(other).total_cmp(&load(one)));
         let kept = folding::lowest(&Vec::from_iter(shown.iter().map(rank)), count);
         shown = kept.into_iter().map(|index| shown[index]).collect();
-        shown.sort_by_key(|load| load.place);
+        shown.order_by_key(|load| load.place);
     }
 
     // Draw a bar for each member, with a segment for each of its partitions.

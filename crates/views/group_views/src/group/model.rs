@@ -7,6 +7,7 @@ use analysis::Viewpoint;
 use analysis::groups::{Group, Member, Outlook, Ownership};
 use engine::Time;
 use engine::group::GroupType;
+use ordering::Order;
 use viewkit::layout::Attention;
 use viewkit::{Explanation, Input};
 
@@ -115,7 +116,7 @@ impl<'a> Model<'a> {
         let gets = self.past().iter().filter(|activity| activity.kind == Kind::Gets && activity.time() >= start);
         let assigned = gets.flat_map(|activity| activity.partitions);
         let mut rows: Vec<usize> = assigned.filter_map(|partition| self.ledger.place(partition)).collect();
-        rows.sort();
+        rows.order();
         for row in rows.into_iter().rev().take(cue.phase.into()) {
             let gap = self.ledger.rows[row].within(start, self.input.now).iter().find(|span| span.owner.is_none());
             let unowned_since = gap.map(|gap| gap.from);
@@ -129,7 +130,7 @@ impl<'a> Model<'a> {
         let departed = members.iter().filter(|member| member.has_departed()).map(|member| member.place);
         let ended = |member: usize| (self.latest(member, &[Kind::Leaves, Kind::ShutsDown, Kind::IsRemoved]), member);
         let mut dropped: Vec<_> = departed.filter(is_added).map(ended).collect();
-        dropped.sort();
+        dropped.order();
         dropped.truncate(dropped.len().saturating_sub(DEPARTED_MAX));
         members.retain(|member| dropped.iter().all(|(_, other)| *other != member.place));
     }
@@ -203,7 +204,7 @@ impl<'a> Model<'a> {
         }
 
         // The steps of each member add up to zero, so one running sum finds the peak of all cards.
-        steps.sort();
+        steps.order();
         let levels = steps.iter().scan(0, |level, step| {
             *level += step.2;
             Some((*level).max(0) as usize)

@@ -2,8 +2,6 @@
 //!
 //! Lessons can refer to these parts of the picture: `run:N` and `group:ID` (the title), and `moved:N` (the count).
 
-use std::collections::BTreeSet;
-
 use messages::{tr, trn};
 use picture::{Area, Item, ItemId, Part, Picture, Size, Tone, point};
 use viewkit::{Font, font_size, gap};
@@ -148,7 +146,7 @@ pub fn tally(room: Area, wordings: &[String], moved: usize) -> Item {
 /// Draws the legend below several groups, which lists the topics and explains the outlines.
 pub fn key(line: Area, topics: &[String], has_moves: bool) -> Item {
     let moves = tr!("A thick outline marks a move");
-    let names = Vec::from_iter(BTreeSet::from_iter(topics.iter().map(String::as_str)));
+    let names = Vec::from_iter(ordering::set(topics.iter().map(String::as_str)));
     let list = if names.is_empty() { tr!("There is no topic").to_owned() } else { topics::list(&names) };
     let wordings = if !has_moves {
         vec![list, messages::list(&names)]

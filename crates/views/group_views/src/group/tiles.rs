@@ -3,6 +3,7 @@
 use engine::Time;
 use engine::event::TopicPartition;
 use messages::{tr, trn};
+use ordering::Order;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Text, Tone};
 use viewkit::{Font, font_size};
 
@@ -109,9 +110,9 @@ impl Slots {
         let room = layout.arrangement.slots.map_or(0, |grid| grid.columns * grid.rows);
         let arrange = |mut slots: Vec<(Time, usize, Content)>| {
             // Outlines give way when a card is full.
-            slots.sort_by_key(|&(_, row, content)| (content, row));
+            slots.order_by_key(|&(_, row, content)| (content, row));
             slots.truncate(room);
-            slots.sort();
+            slots.order();
             slots.into_iter().map(|(_, row, content)| (row, content)).collect()
         };
         Slots(cards.into_iter().map(arrange).collect())

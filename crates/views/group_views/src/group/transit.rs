@@ -1,6 +1,7 @@
 //! Draws the transit area, which shows partitions without an owner, and the paths (trails) along which they move.
 
 use messages::tr;
+use ordering::Order;
 use picture::{Area, Dash, Item, Part, Picture, Point, Size, Tone, curve, point};
 use viewkit::labels::Space;
 use viewkit::layout::{Span, spread};
@@ -88,7 +89,7 @@ fn places(model: &Model<'_>, layout: &Layout, room: Area, flights: &mut [Flight]
     };
 
     // Push the tiles apart until they do not overlap.
-    flights.sort_by(|one, other| wish(one).total_cmp(&wish(other)));
+    flights.order_by(|one, other| wish(one).total_cmp(&wish(other)));
     let mut spans = Vec::from_iter(flights.iter().map(|flight| Span { start: wish(flight), length }));
     let reach = along(point(room.width, room.height));
     spread(&mut spans, (reach / flights.len() as f32 - length).min(5.0), reach);

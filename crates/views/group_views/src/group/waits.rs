@@ -5,6 +5,7 @@ use engine::group::{ClientMemberState, GroupState, GroupType};
 use engine::snapshot::{Owner, Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::tr;
+use ordering::Order;
 use picture::{Area, Item, Part, Picture, Tone};
 use viewkit::explain::{RunEntity, countdown};
 use viewkit::labels::Space;
@@ -139,7 +140,7 @@ fn all(model: &Model<'_>) -> Vec<Entry> {
         let steps = model.members.iter().filter_map(|member| next_step(model, member));
         waits.extend(steps.filter(|step| step.until > model.input.now).min_by_key(|step| step.until));
     }
-    waits.sort_by_cached_key(|wait| wait.until);
+    waits.order_by_key(|wait| wait.until);
     waits
 }
 

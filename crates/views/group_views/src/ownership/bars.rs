@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use engine::Time;
 use messages::tr;
+use ordering::Order;
 use picture::{Area, Color, Item, Part, Picture, Shade, Text, Tone, point};
 use viewkit::Font;
 use viewkit::labels::Space;
@@ -150,7 +151,7 @@ impl Bars<'_> {
     pub fn pauses(&self, row: &Row) -> Vec<Pause> {
         let mut pauses = pauses::of(row);
         pauses.retain(|pause| pause.to > self.axis.from && pause.from <= self.axis.to);
-        pauses.sort_by_cached_key(|pause| pause.cause == Cause::NoOwner);
+        pauses.order_by_key(|pause| pause.cause == Cause::NoOwner);
         pauses
     }
 

@@ -2,6 +2,7 @@
 
 use engine::Time;
 use messages::{tr, trn};
+use ordering::Order;
 use picture::{Area, Item, Part, Picture, Shade, Tone, point};
 use viewkit::Font;
 
@@ -79,7 +80,7 @@ fn columns(bars: &Bars<'_>, until: Time, is_wanted: fn(Cause) -> bool) -> Vec<Ar
         let mut counted_to = 0;
         let wanted = bars.pauses(row).into_iter().filter(|pause| is_wanted(pause.cause));
         let mut stops = Vec::from_iter(wanted.map(|pause| (pause.from, pause.to)));
-        stops.sort();
+        stops.order();
         for (from, to) in stops.into_iter().filter(|(from, _)| *from <= until) {
             let first = column(from).max(counted_to);
             counted_to = (column(to.min(until)) + 1).max(first);

@@ -1,7 +1,5 @@
 //! Which group a picture is about, how to switch to another, and what to offer when there is none.
 
-use std::collections::BTreeMap;
-
 use analysis::groups::{self, Aspect};
 use engine::scenario::ConsumerSpec;
 use engine::{Command, Scenario, Snapshot};
@@ -58,7 +56,7 @@ pub fn group_offer(input: &Input<'_>) -> Option<Segment> {
     let creation = [existing.is_none().then(|| create(&topic, 6)), lacks_offsets.then(|| create(OFFSETS, 50))];
     let is_free = |name: &String| run.last.consumer(name).is_none() && run.last.producer(name).is_none();
     let consumers = (1..).map(|number| format!("consumer-{number}")).filter(is_free).take(2).map(|name| {
-        let configs = BTreeMap::from([("group.id".to_owned(), "my-group".to_owned())]);
+        let configs = ordering::map([("group.id".to_owned(), "my-group".to_owned())]);
         Command::Consumer(ConsumerSpec { name, subscribe: vec![topic.clone()], configs, ..ConsumerSpec::default() })
     });
     let commands: Vec<Command> = creation.into_iter().flatten().chain(consumers).collect();

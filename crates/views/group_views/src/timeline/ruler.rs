@@ -2,6 +2,7 @@
 
 use engine::{Command, Event, EventKind};
 use messages::{Language, tr, trn};
+use ordering::Order;
 use picture::{Area, Item, Part, Picture, Tone, point};
 use viewkit::Input;
 use viewkit::labels::Space;
@@ -120,7 +121,7 @@ fn member_pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis:
     let retries = Vec::from_iter(changes.iter().copied().filter(|change| change.kind == Kind::KeepsWaiting));
     changes.retain(|change| change.kind != Kind::Joins || !retries.iter().any(|retry| is_followed_by(retry, change)));
 
-    changes.sort_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
+    changes.order_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
 
     // Labels include their time only if there is one run and plenty of room.
     let is_timed = sides.len() == 1 && width > 220.0 * changes.len() as f32;

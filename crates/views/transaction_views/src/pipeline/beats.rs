@@ -8,11 +8,8 @@ use viewkit::{Beat, Trace};
 
 use crate::code;
 
-/// The phase of a session timeout's beat, in which its countdown reaches zero.
-pub const RUNNING_OUT: u8 = 1;
-
 pub fn keeps(event: &Event) -> bool {
-    is_drawn(event) || analysis::code::needs(event)
+    is_drawn(event) || flow::keeps(event) || analysis::code::needs(event)
 }
 
 fn is_drawn(event: &Event) -> bool {
@@ -47,27 +44,28 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
         let key = |millis: u32, words: &str, tone: Tone| Beat::at(event, millis).key_moment(words, tone);
         Some(match &event.kind {
             EventKind::Transaction(TransactionEvent::CallBlocked { .. }) if has_code => Beat::at(event, 300),
-            _ if !is_drawn(event) => return has_code.then(|| Beat::at(event, 100)),
+            _ if !is_drawn(event) => return (has_code && analysis::code::needs(event)).then(|| Beat::at(event, 100)),
             EventKind::BatchAppended { batch, .. } => {
                 let is_output = batch.records.first().is_some_and(|record| pipeline::source(record).is_some());
-                Beat::at(event, if is_output { 800 } else { 300 })
+                Beat::at(event, if is_output { 800 } else { 600 })
             }
             EventKind::Group(GroupEvent::OffsetsCommitted { .. }) => Beat::at(event, 400),
             // By now the markers are in the output and in the offsets topic, so both change in one motion.
             EventKind::Transaction(TransactionEvent::TransactionStateLogged { state, .. }) => match state {
-                TransactionState::CompleteCommit => Beat::at(event, 500),
-                _ => key(700, "The transaction was aborted", Tone::Bad).short("Abort"),
+                TransactionState::CompleteCommit => Beat::at(event, 600),
+                _ => key(700, "The transaction was aborted", Tone::Dim).short("Abort"),
             },
             EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
                 key(400, &format!("{} crashed", trace.subject.label(name)), Tone::Bad)
             }
             EventKind::Group(GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }) => {
-                key(500, "A session expired", Tone::Warn).short("Session expired").phase(RUNNING_OUT)
+                key(500, "A session expired", Tone::Warn).short("Session expired")
             }
             EventKind::Transaction(TransactionEvent::TransactionTimedOut { .. }) => {
                 key(500, "The transaction timed out", Tone::Warn).short("Timeout")
             }
-            EventKind::BrokerStarted { .. } | EventKind::RecordsRead { .. } | EventKind::Transaction(_) => return None,
+            EventKind::RecordsRead { .. } => Beat::at(event, 600),
+            EventKind::BrokerStarted { .. } | EventKind::Transaction(_) => return None,
             _ => Beat::at(event, 200),
         })
     };

@@ -1,7 +1,5 @@
 //! Offers a consume-transform-produce application where there is none.
 
-use std::collections::BTreeMap;
-
 use config_keys::Key;
 use engine::scenario::ConsumerApplication;
 use engine::scenario::ConsumerSpec;
@@ -35,7 +33,7 @@ pub fn draw(input: &Input<'_>) -> Picture {
         (Key::PollRecords.name(), "6"),
     ];
     let consumer = ConsumerSpec {
-        configs: BTreeMap::from_iter(configs.map(|(name, value)| (name.to_owned(), value.to_owned()))),
+        configs: ordering::map(configs.map(|(name, value)| (name.to_owned(), value.to_owned()))),
         application: ConsumerApplication { output_topic: Some(output.clone()), ..ConsumerApplication::default() },
         name,
         subscribe: vec![topic.name.to_string()],

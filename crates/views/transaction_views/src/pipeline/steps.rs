@@ -1,67 +1,41 @@
-//! Draws the steps of an application's loop. A frame surrounds the steps that belong to one transaction.
+//! The `steps` layer, which says what an application writes for each input, and whether that is one transaction.
 
-use analysis::transactions::fate;
-use picture::{Area, Item, Part, Picture, Point, Shade, Tone};
-use viewkit::Font;
-use viewkit::layout::Extent;
-use viewkit::shapes::Pill;
+use parts::Status;
+use parts::frame::Frame;
+use picture::{Area, Item, Picture, Tone};
 
-use super::model::Model;
+use super::chain::Chain;
 
-pub const HEIGHT: Extent = Extent::new(68.0, 90.0);
+pub const LAYER: &str = "steps";
+const HEIGHT: f32 = 34.0;
+const GAP: f32 = 4.0;
 
-/// Draws the steps, or only a commit summary if they do not fit. Returns the start point of the commit arrow.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area, tone: Tone) -> Point {
-    let application = model.application;
-    let outputs = units::plural(2_u32, model.nouns.1);
-    let item = Item::new("commit-caption").named("commit", tone);
+pub fn height(chain: &Chain<'_>) -> f32 {
+    let is_wanted =
+        chain.flow.input.subject.shows_extra(LAYER) || chain.flow.input.subject.named.iter().any(|it| it == "commit");
+    if is_wanted && chain.stages[0].application.group.is_some() { HEIGHT + GAP } else { 0.0 }
+}
 
-    // Without space for the steps, say only whether the offset and the outputs are committed together.
-    if area.height < HEIGHT.min {
-        let wordings = if application.is_transactional {
-            [format!("One COMMIT for offset and {outputs}"), "Committed together".to_owned()]
-        } else {
-            [format!("Committed separately from {outputs}"), "Committed separately".to_owned()]
-        };
-        let pill = Pill { area, ..Pill::near(area.x, area, &wordings) };
-        picture.add(item.with_all(pill.tinted(tone)).label(&wordings[0]));
-        return area.at(1.0, 0.5);
+pub fn draw(picture: &mut Picture, chain: &Chain<'_>, room: Area) {
+    if room.height < HEIGHT {
+        return;
     }
-
-    // The isolation level matters only if the input contains transactional records.
-    let has_transactions = model.inputs.iter().flat_map(|log| log.records).any(|entry| fate(entry).is_some());
-    let consumer = if has_transactions { model.consumer(&application.instances[0]) } else { None };
-    let level = match consumer {
-        Some(consumer) if consumer.is_read_committed => " (read_committed)",
-        Some(_) => " (read_uncommitted)",
-        None => "",
+    let application = chain.stages[0].application;
+    let output = format!("the result to {}", application.output);
+    let offset = "the offset to __consumer_offsets";
+    let (title, writes) = match (application.is_transactional, application.commits_first) {
+        (true, _) => (["One transaction: both or neither", "One transaction"], format!("{output}, and {offset}")),
+        (false, true) => (["Two separate writes"; 2], format!("first {offset}, then {output}")),
+        (false, false) => (["Two separate writes"; 2], format!("first {output}, then {offset}")),
     };
-
-    // List the steps in the order in which the application runs them.
-    let mut steps = [
-        ("Consume", format!("from {}{level}", units::list(&application.inputs))),
-        ("Transform and produce", format!("to {}", application.output)),
-        ("Commit the offset", "to __consumer_offsets".to_owned()),
-    ];
-    let commits_first = application.commits_first && !application.is_transactional;
-    if commits_first {
-        steps.swap(1, 2);
-    }
-
-    // The first line is the consume step. The frame covers the other three lines: its title and the two writes.
-    let title = if application.is_transactional { "One transaction: both or neither" } else { "Two separate writes" };
-    let line = |index: usize| area.row(index, 4, 0.0);
-    let start = |index: usize| line(index).at(0.0, 0.5).offset(10.0, 0.0);
-    let frame = line(1).union(line(3));
-    let mut item = item
-        .with(Part::rect(frame, 10.0).fill(tone.shade(Shade::Wash)).stroke(tone, 1.25))
-        .with(Font::BODY_BOLD.text(start(1), title).tone(tone));
-    for ((verb, place), (number, index)) in steps.into_iter().zip([(1, 0), (2, 2), (3, 3)]) {
-        let wordings = [format!("{number}. {verb} {place}"), format!("{number}. {verb}")];
-        item = item.with(Font::BODY.fit(start(index), &wordings, area.width - 14.0));
-    }
-    picture.add(item.label(title));
-
-    // The commit arrow starts at the step that commits the offset.
-    line(if commits_first { 2 } else { 3 }).at(1.0, 0.5)
+    let label = format!("{}: {writes}", title[1]);
+    let frame =
+        Frame { title: title.map(str::to_owned).into(), ..Frame::new("", Some(Status::new(writes, Tone::Dim))) };
+    let area = Area { height: HEIGHT, ..room };
+    picture.add(
+        Item::new("commit")
+            .with_all(frame.parts(area, area.inset(12.0, 4.0)).0)
+            .named("commit", Tone::Ink)
+            .label(label),
+    );
 }

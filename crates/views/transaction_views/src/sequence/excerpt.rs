@@ -9,6 +9,7 @@ use engine::event::{Api, MessageView};
 use engine::group::{ClientMemberState, GroupEvent, RemovalReason};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Moment, NodeId};
+use flow::records::marker_tone;
 use picture::Tone;
 use viewkit::{Find, Input};
 
@@ -18,7 +19,6 @@ use super::notes::{self, Kind, Note};
 use super::participants::{Participants, TRANSACTION_LOG};
 use super::scope::{is_routine, message_of, sent};
 use super::{batches, contents, history};
-use crate::transaction::marker_tone;
 
 /// One row of the diagram: an arrow to a lifeline, or a note on a lifeline.
 #[derive(Debug)]

@@ -6,13 +6,14 @@ use engine::group::{Callback, ClientMemberState, GroupEvent, GroupState, Removal
 use engine::share::ShareEvent;
 use engine::transaction::{Call, TransactionEvent, TransactionState};
 use engine::{Command, Event, EventKind, KafkaError, Time};
+use flow::records::marker_tone;
 use picture::Tone;
 use units::count;
 use viewkit::KeyStyles;
 use viewkit::Milestone;
 
 use crate::badge::Badge;
-use crate::transaction::{marker_tone, marker_word};
+use flow::records::marker_word;
 
 /// On whose lifeline an event is written.
 #[derive(Debug)]

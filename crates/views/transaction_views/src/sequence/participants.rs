@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use engine::event::{Api, MessageView, Name, TopicPartition};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, NodeId, Snapshot};
+use ordering::Order;
 use viewkit::layout::Attention;
 use viewkit::{Find, Subject};
 
@@ -103,7 +104,7 @@ impl Participants {
             NodeId::Consumer { name } => last.consumers.iter().position(|it| it.name == *name),
             _ => None,
         };
-        participants.lanes.sort_by_key(|lane| (lane.role, listed(lane)));
+        participants.lanes.order_by_key(|lane| (lane.role, listed(lane)));
         for lanes in participants.lanes.chunk_by_mut(|one, other| one.role == other.role) {
             lanes.iter_mut().enumerate().for_each(|(nth, lane)| lane.nth = nth);
         }
@@ -277,7 +278,7 @@ impl Participants {
 
         // Keep the lanes with the lowest ranks.
         let mut ranks: Vec<_> = self.lanes.iter().map(rank).collect();
-        ranks.sort();
+        ranks.order();
         if let Some(limit) = ranks.get(most) {
             self.lanes.retain(|lane| rank(lane) < *limit);
         }
@@ -287,13 +288,13 @@ impl Participants {
         if let Some(leaders) =
             self.lanes.chunk_by_mut(|one, other| one.role == other.role).find(|it| it[0].role == Role::Leader)
         {
-            leaders.sort_by_cached_key(|lane| lane.partitions.first().map(|(partition, _)| partition.clone()));
+            leaders.order_by_key(|lane| lane.partitions.first().map(|(partition, _)| partition.clone()));
         }
 
         // Place the coordinator after the first consumer, so that the arrows stay short.
         let brokers = self.lanes.iter().take_while(|lane| lane.role != Role::Consumer).count();
         if self.is_group && brokers < self.lanes.len() {
-            self.lanes[..=brokers].sort_by_cached_key(|lane| lane.role == Role::Coordinator);
+            self.lanes[..=brokers].order_by_key(|lane| lane.role == Role::Coordinator);
         }
     }
 
@@ -313,7 +314,7 @@ impl Participants {
             NodeId::Consumer { name } => (*name == consumer.name).then_some(2),
             _ => lane.partitions.iter().any(|(own, _)| is_input(own)).then_some(1),
         };
-        self.lanes.sort_by_cached_key(|lane| stage(lane).unwrap_or(3_u8));
+        self.lanes.order_by_key(|lane| stage(lane).unwrap_or(3_u8));
     }
 
     /// Adds the transaction log beside the transaction coordinators, if another lane fits.

@@ -14,8 +14,9 @@ use moves::actions;
 use viewkit::Run;
 
 use super::calls::producer_of;
+use super::excerpt;
 use super::model::Model;
-use super::participants::Participants;
+use viewkit::Find;
 
 /// New records take turns among this many of a topic's lanes, which even a phone shows.
 const TARGETS_MAX: usize = 2;
@@ -50,20 +51,21 @@ pub fn first_key(topic: &str) -> String {
 }
 
 /// The topics to which the script makes a producer send, or else the topic of the first lane.
-pub fn outputs(participants: &Participants<'_>, run: &Run<'_>, name: &str) -> Vec<Output> {
+pub fn outputs(model: &Model<'_>, producer: &ProducerSnapshot) -> Vec<Output> {
+    let run = model.flow.run;
+    let name = &*producer.name;
     // Find the scripted records with a key from all producers that have the same transactional ID.
-    let id = |name: &str| participants.place(name).map(|place| id_of(participants.producers[place]));
+    let id = |name: &str| run.last.producer(name).map(id_of);
     let scripted = scripted_outputs(run.scenario, &|producer| id(producer) == id(name));
     let mut outputs =
         Vec::from_iter(scripted.into_iter().map(|it| Output { topic: it.topic, key: it.key, value: it.value }));
 
-    // Without scripted records, write to the first topic that is not internal.
-    if outputs.is_empty()
-        && let Some(at) = participants.partitions.iter().find(|at| !at.topic.starts_with("__"))
-    {
+    // Without scripted records, write to the first topic.
+    if outputs.is_empty() {
+        let topic = model.flow.topic().name;
         outputs.push(Output {
-            topic: at.topic.to_string(),
-            key: first_key(&at.topic),
+            topic: topic.to_owned(),
+            key: first_key(topic),
             value: id(name).flatten().unwrap_or(name).to_owned(),
         });
     }
@@ -115,9 +117,10 @@ impl Output {
             _ => false,
         });
         let mut command = scripted.cloned().unwrap_or_else(|| {
-            let lanes = model.partitions.iter().filter(|one| *one.at.topic == *self.topic && one.state.is_some());
-            let lane = lanes.take(TARGETS_MAX).cycle().nth(job as usize % TARGETS_MAX);
-            actions::record(name, &self.topic, Some(&own), Some(&self.value(job)), lane.map(|one| one.at.partition))
+            let logs = model.flow.topics.iter().filter(|topic| topic.name == self.topic).flat_map(|topic| topic.logs());
+            let lanes = Vec::from_iter(logs.filter(|log| !model.is_folded(log)).take(TARGETS_MAX));
+            let lane = lanes.iter().cycle().nth(job as usize % TARGETS_MAX);
+            actions::record(name, &self.topic, Some(&own), Some(&self.value(job)), lane.map(|log| log.number))
         });
         if let Command::Send { producer, .. } = &mut command {
             name.clone_into(producer);
@@ -130,14 +133,15 @@ impl Cursor {
     /// A producer takes over from those with its transactional id when it starts, and then knows only its own calls.
     pub fn of(model: &Model<'_>, producer: &ProducerSnapshot, outputs: &[Output]) -> Cursor {
         // Find the producer's latest start.
-        let start = model.history.iter().rfind(
+        let history = excerpt::history(model.flow.run);
+        let start = history.iter().rfind(
             |event| matches!(&event.kind, EventKind::ProducerStarted { producer: name, .. } if *name == producer.name),
         );
         let mut cursor = Cursor { started: start.map_or(0, |event| event.index), ..Cursor::default() };
 
         // Replay the history, skipping the events of other producers unless this one took over their work.
         let id = id_of(producer);
-        for event in &model.history {
+        for event in history {
             let is_inherited = |name| event.index < cursor.started && model.producer(name).map(id_of) == Some(id);
             if producer_of(event).is_some_and(|name| *name != *producer.name && !is_inherited(name)) {
                 continue;

@@ -5,25 +5,32 @@ use std::collections::BTreeSet;
 use analysis::call::{call_into, call_of};
 use analysis::transactions::{is_decision, marker_of, rejection_in};
 use engine::event::{Api, MessageView, TopicPartition};
-use engine::transaction::{Call, TransactionEvent};
+use engine::transaction::{Call, ClientState, TransactionEvent};
 use engine::{Event, EventKind, NodeId, Time};
+use flow::records::marker_tone;
 use messages::tr;
 use picture::Tone;
-use viewkit::{Beat, Subject, Trace};
+use viewkit::{Beat, Trace};
 
 use super::calls;
-use super::chips::{marker_tone, marker_word};
 use super::layers::Layers;
-use super::participants::Participants;
+use super::model::{has_transactions, is_shown};
+use analysis::transactions::id_of;
+use flow::records::marker_word;
+use viewkit::Find;
 
-/// The phase of a rejection in which the record has hit the fence and not bounced back yet.
-pub const IMPACT: u8 = 0;
+/// The display time of a change of a few words.
+const WORDS_MILLIS: u32 = 200;
 
-/// The display time of a step of the protocol where it changes only a few words.
-const WORDS_MILLIS: u32 = 120;
+/// Things of one kind that land less than this many microseconds apart travel together.
+const TOGETHER: u64 = 20_000;
 
 /// Whether the view needs this event.
 pub fn keeps(event: &Event) -> bool {
+    is_about_transactions(event) || flow::keeps(event)
+}
+
+fn is_about_transactions(event: &Event) -> bool {
     match &event.kind {
         EventKind::MessageSent { message } | EventKind::MessageLost { message } => {
             let is_request = !message.is_response
@@ -49,7 +56,7 @@ pub fn keeps(event: &Event) -> bool {
 }
 
 /// Whether it is a producer's request to its transaction coordinator.
-pub fn is_for_coordinator(message: &MessageView) -> bool {
+fn is_for_coordinator(message: &MessageView) -> bool {
     let is_api =
         matches!(message.api, Api::InitProducerId | Api::AddPartitionsToTxn | Api::AddOffsetsToTxn | Api::EndTxn);
     is_api && !message.is_response && matches!(message.from, NodeId::Producer { .. })
@@ -57,85 +64,97 @@ pub fn is_for_coordinator(message: &MessageView) -> bool {
 
 /// What takes display time.
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
-    // Only the producers and partitions in the picture take display time.
-    let participants = Participants::new(trace.last, trace.events.iter(), trace.subject);
-    let mut picker = Picker {
-        partitions: participants.partitions.iter().collect(),
-        participants: &participants,
-        subject: trace.subject,
-        commands: BTreeSet::new(),
-    };
+    let mut picker = Picker { trace, commands: BTreeSet::new() };
     let has_protocol = Layers::of(trace.subject).has_protocol();
+    let has_code = trace.subject.names_layer(crate::code::LAYER);
     let mut beats = Vec::new();
     let mut before: Option<&Event> = None;
     for event in trace.events {
-        // Without the protocol layers, movements are faster and all other steps are brief.
+        // Steps of the protocol that the picture does not show take no time.
         let Some(mut beat) = picker.beat(event) else { continue };
-        if !has_protocol {
-            beat.millis = if is_travel(event) { beat.millis * 2 / 3 } else { WORDS_MILLIS };
+        let is_call = calls::producer_of(event).is_some() || matches!(event.kind, EventKind::CommandFinished { .. });
+        if !has_protocol && !is_travel(event) {
+            if beat.key_moment.is_none() && !(is_call && has_code) && !changes_status(event) {
+                continue;
+            }
+            beat.millis = if is_call || changes_status(event) { WORDS_MILLIS } else { beat.millis.min(600) };
         }
 
-        // Events of one queue entry share a state, and markers that leave together fly together.
+        // Events of one queue entry share a state, and markers that land together fly together.
         let is_joined = before.is_some_and(|before| {
-            before.moment == event.moment
-                || (before.moment.time == event.moment.time && sends_markers(before) && sends_markers(event))
+            let is_close = event.moment.time.0 < before.moment.time.0 + TOGETHER;
+            before.moment == event.moment || (is_close && is_travel(event) && is_same_motion(before, event))
         });
-
-        // The only responses here are rejections. They take two beats: the record hits the fence, then bounces back.
-        if matches!(&event.kind, EventKind::MessageSent { message } if message.is_response) {
-            beats.push(Beat::at(event, 450).phase(IMPACT));
-            beats.push(beat.phase(IMPACT + 1));
-        } else {
-            beats.push(beat.joined(is_joined));
-        }
+        beats.push(beat.joined(is_joined));
         before = Some(event);
     }
     beats
 }
 
-/// Whether a record, a marker or the last stable offset moves.
+/// Whether a record or a marker moves.
 fn is_travel(event: &Event) -> bool {
     match &event.kind {
-        EventKind::MessageSent { message } => !is_for_coordinator(message),
-        EventKind::BatchAppended { .. }
-        | EventKind::RecordsRead { .. }
-        | EventKind::DuplicateIgnored { .. }
-        | EventKind::Transaction(
-            TransactionEvent::MarkerAppended { .. } | TransactionEvent::LastStableOffsetAdvanced { .. },
-        ) => true,
-        _ => false,
+        EventKind::MessageSent { message } => message.is_response,
+        EventKind::BatchAppended { .. } | EventKind::RecordsRead { .. } | EventKind::DuplicateIgnored { .. } => true,
+        _ => is_marker(event),
     }
 }
 
-fn sends_markers(event: &Event) -> bool {
-    matches!(&event.kind, EventKind::MessageSent { message } if !message.markers.is_empty())
+fn is_marker(event: &Event) -> bool {
+    matches!(event.kind, EventKind::Transaction(TransactionEvent::MarkerAppended { .. }))
+}
+
+fn is_same_motion(one: &Event, other: &Event) -> bool {
+    let is_read = |event: &Event| matches!(event.kind, EventKind::RecordsRead { .. });
+    (is_marker(one) && is_marker(other)) || (is_read(one) && is_read(other))
+}
+
+/// Whether even the plain picture shows an event in a client's status or in a lane.
+fn changes_status(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::CommandFinished { outcome } => outcome.error.is_some(),
+        EventKind::Transaction(TransactionEvent::ProducerIdAssigned { epoch, .. }) => *epoch > 0,
+        EventKind::Transaction(TransactionEvent::ClientStateChanged { state, .. }) => {
+            matches!(state, ClientState::CommittingTransaction | ClientState::AbortingTransaction)
+        }
+        other => {
+            matches!(other, EventKind::SendFailed { .. } | EventKind::LogCleaned { .. } | EventKind::LeaderLost { .. })
+        }
+    }
 }
 
 struct Picker<'a> {
-    participants: &'a Participants<'a>,
-    partitions: BTreeSet<&'a TopicPartition>,
-    subject: &'a Subject,
-    /// The commands that have a line on a card.
+    trace: &'a Trace<'a>,
+    /// The commands that are calls of a producer in the picture.
     commands: BTreeSet<u64>,
 }
 
 impl Picker<'_> {
+    /// Whether the picture has a producer with this name or this transactional id.
+    fn shows(&self, name: &str) -> bool {
+        let Trace { last, subject, .. } = self.trace;
+        let own = last.producer(name).or_else(|| last.producers.iter().find(|one| id_of(one) == Some(name)));
+        own.is_some_and(|own| is_shown(last, subject.focus.as_deref(), own))
+    }
+
     fn beat(&mut self, event: &Event) -> Option<Beat> {
         // A producer's event takes time only if the producer is in the picture.
         if let Some(producer) = calls::producer_of(event) {
-            self.participants.place(producer)?;
-            return self.producer_beat(event, producer);
+            return if self.shows(producer) { self.producer_beat(event, producer) } else { None };
         }
 
-        // The same applies to a partition's event.
-        let shown = |at: &TopicPartition, millis: u32| self.partitions.contains(at).then(|| Beat::at(event, millis));
+        // Of the internal topics, only the offsets that a transaction commits are drawn.
+        let shown = |at: &TopicPartition, millis: u32| {
+            let state = self.trace.last.partition(&at.topic, at.partition);
+            (!at.topic.starts_with("__") || state.is_some_and(has_transactions)).then(|| Beat::at(event, millis))
+        };
         match &event.kind {
             EventKind::CommandFinished { outcome } => self
                 .commands
                 .contains(&outcome.command)
                 .then(|| Beat::at(event, if outcome.error.is_some() { 500 } else { 250 })),
             EventKind::MessageSent { message } => self.message_beat(event, message),
-            EventKind::BatchAppended { batch, .. } => shown(&batch.partition, 550),
+            EventKind::BatchAppended { batch, .. } => shown(&batch.partition, 750),
             EventKind::DuplicateIgnored { batch, .. } => Some(
                 shown(&batch.partition, 900)?
                     .key_moment(tr!("{partition} ignored a duplicate", partition = batch.partition), Tone::Good)
@@ -148,7 +167,7 @@ impl Picker<'_> {
                 Some(Beat::at(event, 600).key_moment(tr!("Broker {broker} went down"), Tone::Warn))
             }
             EventKind::Transaction(TransactionEvent::LastStableOffsetAdvanced { partition, .. }) => {
-                shown(partition, 550)
+                shown(partition, WORDS_MILLIS)
             }
             EventKind::Transaction(TransactionEvent::MarkerAppended { partition, marker, .. }) => {
                 let sentence = tr!("The {marker} marker was written to {partition}", marker = marker_word(*marker));
@@ -165,8 +184,7 @@ impl Picker<'_> {
     }
 
     fn producer_beat(&mut self, event: &Event, name: &str) -> Option<Beat> {
-        let producer = self.subject.label(name);
-        let own_tone = self.participants.tone(name);
+        let producer = self.trace.subject.label(name);
         let moment = |sentence: String, tone: Tone| Some(Beat::at(event, 600).key_moment(sentence, tone));
         match &event.kind {
             EventKind::CommandApplied { number, command } => {
@@ -174,18 +192,21 @@ impl Picker<'_> {
                 self.commands.insert(*number);
                 let beat = Beat::at(event, 350);
                 Some(match call_of(command)? {
-                    (_, Call::Send, Some(key)) => beat.key_moment(tr!("{producer} sent {key}"), own_tone).short(key),
-                    (_, Call::Send, None) => beat.key_moment(tr!("{producer} sent a record"), own_tone).short("send()"),
+                    (_, Call::Send, Some(key)) => beat.key_moment(tr!("{producer} sent {key}"), Tone::Dim).short(key),
+                    (_, Call::Send, None) => {
+                        beat.key_moment(tr!("{producer} sent a record"), Tone::Dim).short("send()")
+                    }
                     _ => beat,
                 })
             }
             EventKind::ProducerStarted { .. } if event.moment.time > Time::ZERO => {
-                moment(tr!("{producer} started"), own_tone)
+                moment(tr!("{producer} started"), Tone::Dim)
             }
             EventKind::SendFailed { .. } => Some(Beat::at(event, 500)),
             EventKind::Transaction(change) => match change {
                 TransactionEvent::ClientStateChanged { state, .. } => call_into(*state).map(|_| Beat::at(event, 350)),
                 TransactionEvent::CallReturned { call, .. } if *call != Call::Flush => Some(Beat::at(event, 350)),
+                TransactionEvent::ProducerIdAssigned { epoch: 1.., .. } => Some(Beat::at(event, 350)),
                 TransactionEvent::ClientFrozen { .. } => moment(tr!("{producer} froze"), Tone::Warn),
                 TransactionEvent::ClientThawed { .. } => moment(tr!("{producer} woke up"), Tone::Warn),
                 TransactionEvent::ClientCrashed { .. } => moment(tr!("{producer} crashed"), Tone::Bad),
@@ -196,26 +217,9 @@ impl Picker<'_> {
     }
 
     fn message_beat(&self, event: &Event, message: &MessageView) -> Option<Beat> {
-        if message.markers.iter().any(|at| self.partitions.contains(at)) {
-            return Some(Beat::at(event, 900));
-        }
-        let NodeId::Producer { name } = (if message.is_response { &message.to } else { &message.from }) else {
-            return None;
-        };
-        self.participants.place(name)?;
-        match message.api {
-            Api::Produce if message.is_response => Some(
-                Beat::at(event, 600)
-                    .key_moment(
-                        tr!("A write from {producer} was rejected", producer = self.subject.label(name)),
-                        Tone::Bad,
-                    )
-                    .short(tr!("Write rejected")),
-            ),
-            Api::Produce => Some(Beat::at(event, 700)),
-            _ => (self.participants.producers.len() == 1 && !self.participants.ids.is_empty())
-                .then(|| Beat::at(event, 400)),
-        }
+        let NodeId::Producer { name } = &message.to else { return None };
+        let sentence = tr!("A write from {producer} was rejected", producer = self.trace.subject.label(name));
+        self.shows(name).then(|| Beat::at(event, 900).key_moment(sentence, Tone::Bad).short(tr!("Write rejected")))
     }
 
     fn coordinator_beat(&self, event: &Event, change: &TransactionEvent) -> Option<Beat> {
@@ -233,7 +237,7 @@ impl Picker<'_> {
             }
             TransactionEvent::TransactionTimedOut { transactional_id, .. } => (
                 transactional_id,
-                Beat::at(event, 2_000).key_moment(tr!("The transaction timed out"), Tone::Bad).short(tr!("Timeout")),
+                Beat::at(event, 1_200).key_moment(tr!("The transaction timed out"), Tone::Bad).short(tr!("Timeout")),
             ),
             TransactionEvent::ProducerFenced { transactional_id: Some(id), epoch, .. } => (
                 id,
@@ -246,6 +250,6 @@ impl Picker<'_> {
         };
 
         // Skip the transactional IDs that are not in the picture.
-        self.participants.ids.contains(&**id).then_some(beat)
+        self.shows(id).then_some(beat)
     }
 }

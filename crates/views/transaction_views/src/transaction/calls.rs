@@ -6,14 +6,12 @@ use engine::transaction::{Call, TransactionEvent};
 use engine::{Event, EventKind, NodeId, Outcome};
 use messages::tr;
 
-use super::participants::Participants;
-
-/// More than the tallest card shows.
-const LINES_MAX: usize = 12;
+/// More than the tallest list shows after its sends are merged.
+const LINES_MAX: usize = 48;
 /// In a longer listing, consecutive sends share a line.
 const UNFOLDED_MAX: usize = 8;
 
-/// One line of a producer's card.
+/// One line of a producer's list of calls.
 #[derive(Clone, Debug)]
 pub struct Line<'a> {
     /// Identifies the line while others scroll past it.
@@ -30,39 +28,27 @@ pub struct Line<'a> {
     pub offset: Option<u64>,
     /// What happened to the process after it, such as "then froze".
     pub sequel: Option<&'static str>,
-    command: Option<u64>,
+    /// The command that made the call. A workload has none.
+    pub command: Option<u64>,
 }
 
-/// The latest lines of each participating producer, oldest first.
-pub fn lines<'a>(participants: &Participants<'_>, past: &'a [Event]) -> Vec<Vec<Line<'a>>> {
-    let mut cards: Vec<Card<'a>> = vec![Card { lines: Vec::new(), capacity: LINES_MAX }; participants.producers.len()];
-    for event in past {
-        if let EventKind::CommandFinished { outcome } = &event.kind {
-            cards.iter_mut().any(|card| card.finish(outcome));
-        } else if let Some(place) = producer_of(event).and_then(|name| participants.place(name)) {
-            cards[place].hear(event);
-        }
-    }
-    cards.into_iter().map(|card| card.lines).collect()
-}
-
-/// The calls of one producer with its crashes, folded so that several transactions fit a card.
-pub fn listing<'a>(producer: &str, past: &'a [Event], future: &'a [Event]) -> Vec<Line<'a>> {
+/// The calls of one producer with its crashes, folded so that several transactions fit.
+pub fn listing<'a>(producer: &str, past: &'a [Event]) -> Vec<Line<'a>> {
     // Replay the producer's events. A crash is noted on the last call before it.
-    let mut card = Card { lines: Vec::new(), capacity: 4 * LINES_MAX };
-    for event in past.iter().chain(future) {
+    let mut listing = Listing { lines: Vec::new() };
+    for event in past {
         match &event.kind {
-            EventKind::CommandFinished { outcome } => _ = card.finish(outcome),
+            EventKind::CommandFinished { outcome } => _ = listing.finish(outcome),
             _ if producer_of(event) != Some(producer) => {}
             EventKind::Transaction(TransactionEvent::ClientCrashed { .. }) => {
-                card.lines.last_mut().into_iter().for_each(|line| line.sequel = Some(tr!("then crashed")));
+                listing.lines.last_mut().into_iter().for_each(|line| line.sequel = Some(tr!("then crashed")));
             }
-            _ => card.hear(event),
+            _ => listing.hear(event),
         }
     }
 
     // Shorten a long listing by merging consecutive successful sends.
-    let mut lines = card.lines;
+    let mut lines = listing.lines;
     if lines.len() > UNFOLDED_MAX {
         lines.dedup_by(|next, line| {
             let is_sent = |line: &Line<'_>| line.call == Call::Send && line.progress == Progress::Returned;
@@ -78,7 +64,7 @@ pub fn listing<'a>(producer: &str, past: &'a [Event], future: &'a [Event]) -> Ve
     lines
 }
 
-/// The producer whose card an event changes.
+/// The producer whose calls an event changes.
 pub fn producer_of(event: &Event) -> Option<&str> {
     let name: &Name = match &event.kind {
         EventKind::CommandApplied { command, .. } => return call_of(command).map(|(producer, ..)| producer),
@@ -100,13 +86,11 @@ pub fn producer_of(event: &Event) -> Option<&str> {
     Some(name)
 }
 
-#[derive(Clone)]
-struct Card<'a> {
+struct Listing<'a> {
     lines: Vec<Line<'a>>,
-    capacity: usize,
 }
 
-impl<'a> Card<'a> {
+impl<'a> Listing<'a> {
     fn hear(&mut self, event: &'a Event) {
         match &event.kind {
             EventKind::CommandApplied { number, command } => {
@@ -168,7 +152,7 @@ impl<'a> Card<'a> {
         }
     }
 
-    /// Returns whether the command was one of this card's.
+    /// Returns whether the command was one of this producer's.
     fn finish(&mut self, outcome: &'a Outcome) -> bool {
         let Some(line) = self.lines.iter_mut().rfind(|line| line.command == Some(outcome.command)) else {
             return false;
@@ -183,7 +167,7 @@ impl<'a> Card<'a> {
     }
 
     fn push(&mut self, line: Line<'a>) {
-        if self.lines.len() == self.capacity {
+        if self.lines.len() == LINES_MAX {
             self.lines.remove(0);
         }
         self.lines.push(line);

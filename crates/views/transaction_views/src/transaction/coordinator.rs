@@ -1,106 +1,164 @@
-//! Draws the transaction coordinator's box (card). It shows the transaction's state or log, and a countdown to the
-//! timeout.
-
-use std::collections::BTreeSet;
+//! Draws the transaction coordinator as a frame, with its log as a lane.
 
 use analysis::transactions::{is_decision, marker_of};
+use engine::EventKind;
 use engine::client::libraries::{Feature, Library, is_partitioner_only};
-use engine::event::Api;
-use engine::transaction::{ClientState, TransactionEvent, TransactionState};
-use engine::{EventKind, NodeId};
+use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use messages::{tr, trn};
-use picture::{Action, Area, Control, Dash, Icon, Item, ItemId, Part, Picture, Tone, ViewChange, marks};
-use viewkit::shapes::Pill;
-use viewkit::{Font, gap};
+use parts::frame::{self, Frame};
+use parts::record::{Record, State, VALUE_FROM};
+use parts::{Status, lane};
+use picture::marks::KeyStyle;
+use picture::{Action, Area, Font, Icon, Item, ItemId, Picture, Tone, ViewChange};
+use viewkit::names;
 
-use super::beats::is_for_coordinator;
-use super::call_list::LINE;
-use super::detail::Detail;
-use super::entries::{self, Outlet};
 use super::layers::{LESSON_LAYERS, STATE_TOPIC};
-use super::layout::{Layout, Seat};
 use super::model::Model;
-use super::state_log::EntryStatus;
-use super::{offers, timeout};
+use super::offers;
+use super::state_log::{Entry, EntryStatus};
 
-const ID: &str = "coordinator";
+pub const ID: &str = "coordinator";
 const LOG_TOPIC: &str = "__transaction_state";
+const TITLE: f32 = 34.0;
+/// The height of a tile in a low log.
+const LOW_TILE: f32 = 24.0;
+/// The gap between two tiles, and around them.
+const GAP: f32 = 5.0;
+/// A tile is at most this wide for the sake of its second line.
+const DETAIL_WIDTH_MAX: f32 = 170.0;
 
-/// The height of a card with only a title, and the padding around its log.
-const TITLE: f32 = 32.0;
-const PADDING: f32 = 5.0;
+fn has_log(model: &Model<'_>) -> bool {
+    model.layers.coordinator_log && !model.ids.is_empty()
+}
 
-pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
-    match detail {
-        _ if !model.has_coordinator() => 0.0,
-        _ if !model.has_wires() => TITLE,
-        Detail::Least | Detail::Compact => TITLE + 21.0,
-        Detail::Plain | Detail::Annotated => TITLE + 40.0,
-        Detail::Full | Detail::Complete | Detail::Roomy => {
-            TITLE + LINE * entries::lines(model, width - 2.0 * PADDING) as f32
-        }
+/// The button that adds a transactional producer, unless a lesson or a switch has another way to get one.
+fn offer(model: &Model<'_>) -> Option<picture::Control> {
+    let has_own_story = LESSON_LAYERS.iter().any(|layer| model.input.subject.names_layer(layer));
+    let is_wanted = model.ids.is_empty() && !has_own_story && offers::switch(&model.input).is_none();
+    Some(offers::add_producer(&model.input).filter(|_| is_wanted && model.flow.may_command())?.into_button("offer"))
+}
+
+/// The plain picture has no coordinator, unless a text points at it, or the client library has no transactions.
+pub fn is_shown(model: &Model<'_>) -> bool {
+    let is_named = model.flow.is_named(ID) || model.flow.is_named("state:");
+    let mut clients = model.flow.producers.iter().filter_map(|producer| producer.now);
+    let is_unsupported =
+        model.ids.is_empty() && clients.any(|now| !Library::of(&now.client).has(Feature::Transactions));
+    is_named || has_log(model) || is_unsupported || offer(model).is_some()
+}
+
+pub fn height(model: &Model<'_>, is_low: bool) -> f32 {
+    match has_log(model) {
+        _ if !is_shown(model) => 0.0,
+        true => TITLE + 3.0 * GAP + if is_low { LOW_TILE - 4.0 } else { VALUE_FROM + 2.0 },
+        false => TITLE + 2.0,
     }
 }
 
-/// Draws the coordinator, and returns the visible commit or abort decisions in its log, oldest first.
-pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) -> Vec<Outlet<'a>> {
-    let area = layout.coordinator;
-    let has_log = model.has_wires();
-    let countdown = timeout::countdown(model);
-    if !model.has_coordinator() {
-        return Vec::new();
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    if !is_shown(model) {
+        return;
     }
-    if !model.has_transactions() {
-        without_transactions(picture, model, area);
-        return Vec::new();
+    let (mut line, below) = area.inset(12.0, 4.0).split_top(TITLE - 7.0, 0.0);
+    if let Some(button) = offer(model).filter(|button| button.natural_width() <= line.width) {
+        let place;
+        (place, line) = line.split_right(button.natural_width(), 8.0);
+        picture.controls.push(button.at(place));
     }
-    if layout.seat == Seat::BesideProducers && model.layers.calls {
-        request(picture, model, layout);
-    }
-
-    // The countdown goes in the body if the body has a free line, or else at the right end of the header.
-    let (header, body) = area.inset(PADDING, 3.0).split_top(TITLE - 6.0, 0.0);
-    let has_sentence = !has_log && body.height >= 24.0;
-    let (clock, header) = match &countdown {
-        Some(_) if !has_sentence => {
-            let width = (header.width - 112.0).min(if has_log { 186.0 } else { 270.0 });
-            header.split_right(width, if header.width >= 600.0 { gap::LARGE } else { 0.0 })
-        }
-        _ => (body.inset(gap::SMALL, 0.0), header),
-    };
-    let (heading, mut places) = if has_log { entries::places(model, body) } else { (None, Vec::new()) };
-    places.retain(|place| place.entry.status != EntryStatus::Future || model.shows_future());
-
-    // Build the card, with the coordinator's location or activity in its label for screen readers.
-    let (word, _, sentence) = activity(model);
-    let state = if has_log { tr!(", {detail}", detail = location(model)[0]) } else { tr!(":  {word}. {sentence}") };
-    let mut card = Item::new(ID)
-        .with(marks::card(area))
-        .with_all(title(model, header, heading.is_some()))
-        .with_all((has_sentence && countdown.is_none()).then(|| Font::BODY.left(clock, &[sentence, word]).dim()))
-        .named(ID, Tone::Ink)
-        .label(tr!("Transaction coordinator").to_owned() + &state);
-
-    // If lesson text refers to a state that is not drawn, highlight the whole card instead.
-    for entry in model.log.entries.iter().filter(|it| has_log && places.iter().all(|own| own.entry.state != it.state)) {
-        card = card.named(format!("state:{}", entry.state.name()), entries::tone_of(entry));
-    }
-
-    // Clicking the card selects the broker that is the coordinator.
+    let (frame, label) = describe(model);
+    let parts = if line.width >= 110.0 { frame.parts(area, line).0 } else { vec![frame.outline(area)] };
+    let mut item = Item::new(ID).with_all(parts).named(ID, Tone::Ink).label(label);
     if model.input.subject.options.opens_cards {
         let broker = model.log.latest().and_then(|it| it.coordinator);
-        card.click = broker.map(|id| Action::View(ViewChange::Select(ItemId::Broker(id).to_string())));
+        item.click = broker.map(|id| Action::View(ViewChange::Select(ItemId::Broker(id).to_string())));
     }
+    picture.add(item);
+    if has_log(model) {
+        draw_log(picture, model, below.inset(-4.0, 0.0).split_bottom(3.0, 0.0).1);
+    }
+}
 
-    // Animate the card before its countdown appears, or after the countdown disappears.
-    card.motion.is_cause = countdown.is_some();
-    [card].into_iter().chain(heading).for_each(|item| picture.add(item));
-    places.iter().enumerate().for_each(|(turn, place)| entries::draw(picture, model, turn, place));
-    countdown.into_iter().for_each(|countdown| countdown.draw(picture, model.input, clock));
+/// Returns the frame and its label. The note after its title gives the latest error, or else the state.
+fn describe(model: &Model<'_>) -> (Frame, String) {
+    let name = tr!("Transaction coordinator");
+    if model.ids.is_empty() {
+        let [long, short] = why_no_transactions(model);
+        let frame = Frame { title: vec![long.clone(), short, tr!("No transactions").to_owned()], ..Frame::default() };
+        return (frame, long);
+    }
+    let (word, tone, sentence) = activity(model);
+    let place = location(model);
+    let note = match latest_error(model) {
+        Some(wordings) => Some(Status { wordings: wordings.into(), tone: Tone::Bad, icon: None }),
+        None if !has_log(model) => Some(Status::new(format!("{word} · {sentence}"), tone).or(word)),
+        None => (model.layers.brokers || failover(model).is_some()).then(|| Status {
+            wordings: place.to_vec(),
+            tone: Tone::Dim,
+            icon: None,
+        }),
+    };
+    let has_several = model.log.transactions.windows(2).any(|pair| pair[0].coordinator != pair[1].coordinator);
+    let title = match has_several {
+        _ if model.input.subject.names_layer(STATE_TOPIC) => [tr!("Coordinator's log: __transaction_state"), LOG_TOPIC],
+        true => [tr!("Transaction coordinators"), tr!("Coordinators")],
+        false => [name, tr!("Coordinator")],
+    };
+    let (state, icon) =
+        if tone == Tone::Bad { (frame::State::Down, Icon::Bolt) } else { (frame::State::Plain, Icon::Server) };
+    let frame = Frame { title: title.map(str::to_owned).into(), note, icon: Some(icon), state };
+    (frame, name.to_owned() + &tr!(", {detail}", detail = place[0]) + &tr!(":  {word}. {sentence}"))
+}
 
-    // Markers start only from decisions that are already in the log.
-    places.retain(|place| is_decision(place.entry.state) && place.entry.is_written());
-    places
+/// Draws the newest entries that fit, and folds the others.
+fn draw_log(picture: &mut Picture, model: &Model<'_>, track: Area) {
+    let row = track
+        .inset(GAP, (track.height - if track.height >= VALUE_FROM { VALUE_FROM } else { LOW_TILE }).max(0.0) / 2.0);
+    let shown = model.log.entries.iter().filter(|entry| entry.status != EntryStatus::Due || row.width > 300.0);
+    let tiles = Vec::from_iter(shown.map(|entry| (entry, tile(model, entry))));
+    let width = |tile: &Record| {
+        let detail = if row.height >= VALUE_FROM { Font::SMALL.widest(tile.value.last()) } else { 0.0 };
+        (Font::SMALL_BOLD.width(&tile.key[0]).max(detail.min(DETAIL_WIDTH_MAX)) + 10.0).min(row.width)
+    };
+    let total = |tiles: &[(&Entry<'_>, Record)]| tiles.iter().map(|(_, tile)| width(tile) + GAP).sum::<f32>() - GAP;
+    let fold = Area { width: Font::SMALL.width("+00") + 6.0, ..row };
+    let fits = |first: &usize| total(&tiles[*first..]) + if *first > 0 { fold.width + GAP } else { 0.0 } <= row.width;
+    let first = (0..tiles.len()).find(fits).unwrap_or(tiles.len());
+
+    let mut item = Item::new("state-log").with(lane::track(track, lane::State::Plain));
+    if first > 0 {
+        item = item.with(Font::SMALL.centered(fold, &[format!("+{first}")]).dim());
+    }
+    picture.add(item);
+
+    // Spare room goes to the tiles, so that they can have their longer details.
+    let mut left = row.x + if first > 0 { fold.width + GAP } else { 0.0 };
+    let growth = ((row.right() - left - total(&tiles[first..])) / tiles.len().max(5) as f32).min(40.0);
+    for (entry, tile) in &tiles[first..] {
+        let area = Area { x: left, width: width(tile) + growth, ..row };
+        left = area.right() + GAP;
+        let state = entry.state.name();
+        let id = entry.transactional_id;
+        let epoch = entry.epoch;
+        let label = match entry.is_written() {
+            true => tr!("{state} for {id}, epoch {epoch}"),
+            false => tr!("{state} for {id}, epoch {epoch}, not written yet"),
+        };
+        let tone = if tile.style.tone == Tone::Good { Tone::Good } else { Tone::Ink };
+        let item = Item::new(format!("state:{id}@{}", entry.offset)).with_all(tile.parts(area));
+        picture.add(item.named(format!("state:{state}"), tone).label(label).inside(ID).cause());
+    }
+}
+
+/// A decision is raised once it is replicated, and hollow before that. The other entries are pale.
+fn tile(model: &Model<'_>, entry: &Entry<'_>) -> Record {
+    let tone = if marker_of(entry.state) == Some(MarkerKind::Commit) { Tone::Good } else { Tone::Dim };
+    let state = match entry.status {
+        EntryStatus::Due => State::Outline,
+        EntryStatus::Appended => State::Unreplicated,
+        EntryStatus::Replicated if is_decision(entry.state) => State::Settled,
+        EntryStatus::Replicated => State::Pale,
+    };
+    Record { value: details(model, entry), state, ..Record::new(entry.state.name(), KeyStyle { tone, sign: None }) }
 }
 
 /// Returns the state's name, its color, and a description of what the coordinator is doing.
@@ -112,43 +170,26 @@ fn activity(model: &Model<'_>) -> (&'static str, Tone, &'static str) {
         _ if known.is_some_and(|known| known.coordinator.is_none()) => {
             (tr!("Down"), Tone::Bad, tr!("Waiting for a new leader"))
         }
-        TransactionState::Ongoing => (tr!("Ongoing" as "transaction"), Tone::Warn, tr!("Waiting for the producer")),
+        TransactionState::Ongoing => (tr!("Ongoing" as "transaction"), Tone::Accent, tr!("Waiting for the producer")),
         TransactionState::PrepareCommit => {
-            (tr!("Committing" as "transaction"), Tone::Good, tr!("Sending COMMIT markers"))
+            (tr!("Committing" as "transaction"), Tone::Accent, tr!("Sending COMMIT markers"))
         }
-        TransactionState::PrepareAbort => (tr!("Aborting" as "transaction"), Tone::Bad, tr!("Sending ABORT markers")),
+        TransactionState::PrepareAbort => {
+            (tr!("Aborting" as "transaction"), Tone::Accent, tr!("Sending ABORT markers"))
+        }
         // With several transactional IDs, showing the result of just one transaction would be misleading.
-        _ if model.participants.ids.len() > 1 => (tr!("Idle"), Tone::Dim, tr!("No open transaction")),
+        _ if model.ids.len() > 1 => (tr!("Idle"), Tone::Dim, tr!("No open transaction")),
         TransactionState::CompleteCommit => {
             (tr!("Committed" as "transaction"), Tone::Good, tr!("All markers are written"))
         }
-        TransactionState::CompleteAbort => (tr!("Aborted" as "transaction"), Tone::Bad, tr!("All markers are written")),
+        TransactionState::CompleteAbort => (tr!("Aborted" as "transaction"), Tone::Dim, tr!("All markers are written")),
         _ => (tr!("Idle"), Tone::Dim, tr!("No open transaction")),
     }
 }
 
-fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let has_own_story = LESSON_LAYERS.iter().any(|layer| model.input.subject.names_layer(layer));
-    let has_switch = model.is_flow() && offers::switch(model.input).is_some();
-    let offer = if has_own_story || has_switch { None } else { offers::add_producer(model.input) };
-    let offer = offer.map(|entry| entry.into_button("offer"));
-    let offer = offer.filter(|button| button.natural_width() <= area.width);
-    let height = if offer.is_some() { (area.height - 4.0).min(54.0) } else { 18.0 };
-    let block = Area::around(area.center(), area.width - 12.0, height);
-    let wordings = why_no_transactions(model);
-    let wordings = [wordings[0].as_str(), wordings[1].as_str(), tr!("No transactions")];
-    let sentence = Font::BODY.centered(Area { height: 18.0, ..block }, &wordings).dim();
-    let outline = Part::rect(area, 12.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
-    let item = Item::new(ID).with(outline).with_all((offer.is_none() || height >= 46.0).then_some(sentence));
-    picture.add(item.named(ID, Tone::Dim).label(wordings[0]));
-    let place =
-        Area::around(block.at(0.5, 1.0).offset(0.0, -14.0), offer.as_ref().map_or(0.0, Control::natural_width), 28.0);
-    picture.controls.extend(offer.map(|button| button.at(place)));
-}
-
 /// Explains why there are no transactions, in a long and a short form. The client library may be the reason.
 fn why_no_transactions(model: &Model<'_>) -> [String; 2] {
-    let mut clients = model.participants.producers.iter().map(|producer| &producer.client);
+    let mut clients = model.flow.producers.iter().filter_map(|producer| producer.now).map(|now| &now.client);
     match clients.find(|client| !Library::of(client).has(Feature::Transactions)) {
         Some(client) if is_partitioner_only(client) => {
             [tr!("Transactions are not simulated for {client}"), tr!("Transactions not simulated").to_owned()]
@@ -161,7 +202,7 @@ fn why_no_transactions(model: &Model<'_>) -> [String; 2] {
 /// Describes which broker is the coordinator, in a long and a short form.
 fn location(model: &Model<'_>) -> [String; 2] {
     let known = &model.log.transactions;
-    let brokers: BTreeSet<_> = known.iter().filter_map(|known| known.coordinator).collect();
+    let brokers = names::distinct(known.iter().filter_map(|known| known.coordinator));
     let host = match (brokers.first(), brokers.len()) {
         // Translators: This follows a log's name or a number of transactional IDs, or stands alone.
         (Some(broker), 1) => failover(model).unwrap_or_else(|| tr!("on broker {broker}")),
@@ -170,7 +211,7 @@ fn location(model: &Model<'_>) -> [String; 2] {
     };
     match known[..] {
         [] => [host.clone(), host],
-        [one] if model.participants.ids.len() == 1 => [format!("{LOG_TOPIC}-{} {host}", one.partition), host],
+        [one] if model.ids.len() == 1 => [format!("{LOG_TOPIC}-{} {host}", one.partition), host],
         _ => [format!("{} {host}", trn!(ids = known.len(), "{ids} transactional ID", "{ids} transactional IDs")), host],
     }
 }
@@ -192,7 +233,7 @@ fn failover(model: &Model<'_>) -> Option<String> {
 /// Describes the coordinator's latest event in a long and a short form, if it was a timeout or a rejected request.
 fn latest_error(model: &Model<'_>) -> Option<[String; 2]> {
     // Search backward. An error stays visible while the markers are written, until the coordinator logs another state.
-    let is_participant = |id: &str| model.participants.ids.contains(id);
+    let is_participant = |id: &str| model.ids.contains(&id);
     for event in model.past.iter().rev() {
         let EventKind::Transaction(change) = &event.kind else { continue };
         return match change {
@@ -217,83 +258,44 @@ fn latest_error(model: &Model<'_>) -> Option<[String; 2]> {
     None
 }
 
-/// Draws the card's icon, name and transaction state. If the card lists the transaction log, the title shows the latest
-/// error or the coordinator's broker instead of the state.
-fn title(model: &Model<'_>, area: Area, names_log: bool) -> Vec<Part> {
-    let (crown, area) = area.inset(2.0, 2.0).split_left(20.0, gap::TIGHT);
+/// Returns alternative descriptions of an entry, longest first.
+fn details(model: &Model<'_>, entry: &Entry<'_>) -> Vec<String> {
+    let id = entry.transactional_id;
+    let epoch = entry.epoch;
+    let has_epochs = model.layers.epochs;
 
-    // Choose the note at the right end of the title.
-    let (word, tone, _) = activity(model);
-    let (notes, font, ink) = match latest_error(model) {
-        _ if !model.has_wires() => (vec![word.to_owned()], Font::SMALL_BOLD, tone),
-        Some(wordings) => (wordings.into(), Font::SMALL_BOLD, Tone::Bad),
-        None if model.layers.brokers => (location(model)[usize::from(names_log)..].into(), Font::SMALL, Tone::Dim),
-        None => (Vec::new(), Font::SMALL, Tone::Dim),
-    };
+    // Compare the entry with the previous entry of its transactional ID, to find the partitions that it adds.
+    let before = model.log.written().rfind(|it| it.transactional_id == id && it.offset < entry.offset);
+    let known = before.filter(|it| it.state == TransactionState::Ongoing).map_or(&[][..], |it| it.partitions);
+    let added = entry.partitions.iter().filter(|at| !known.contains(at));
+    let added = messages::list(added.map(|at| model.input.run().partition_name(&at.topic, at.partition)));
 
-    // Use the longest name that leaves room for the shortest note.
-    let has_several = model.log.transactions.windows(2).any(|pair| pair[0].coordinator != pair[1].coordinator);
-    let wordings: &[&str] = if model.input.subject.names_layer(STATE_TOPIC) {
-        &[tr!("Coordinator's log: __transaction_state"), LOG_TOPIC]
-    } else if model.layers.timeout && !model.has_wires() && model.input.size.is_narrow() {
-        // The countdown leaves room for only the short name, which should not change when the countdown appears.
-        &[]
-    } else if has_several {
-        &[tr!("Transaction coordinators"), tr!("Coordinators")]
-    } else {
-        &[tr!("Transaction coordinator")]
-    };
-    let name_room = area.width - font.widest(notes.last()) - 20.0;
-    let name = Font::BODY_BOLD.whole(area.at(0.0, 0.5), wordings, name_room);
-    let name = name.unwrap_or_else(|| Font::BODY_BOLD.left(area, &[tr!("Coordinator")]));
-
-    // The note uses the remaining width. A transaction state is drawn as a pill.
-    let rest = area.split_left(name.width(), gap::SMALL).1;
-    let mut parts = vec![Part::icon(Icon::Crown, crown.center(), 15.0, Tone::Warn), name.into()];
-    match font.whole(rest.at(1.0, 0.5), &notes, rest.width - 8.0) {
-        Some(_) if !model.has_wires() => parts.extend(Pill::near(rest.right(), rest, &notes).tinted(ink)),
-        note => parts.extend(note.map(|note| note.end().tone(ink).into())),
-    }
-    parts
-}
-
-/// Draws the producer's latest request to the coordinator as an arrow between their cards.
-fn request(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let left = layout.producers.right();
-    let gap = Area { x: left, width: layout.coordinator.x - left, ..layout.producers }.inset(5.0, 0.0);
-
-    // Find the producer's latest request. It has an arrow only if it went to the coordinator.
-    let is_participant =
-        |node: &NodeId| matches!(node, NodeId::Producer { name } if model.participants.place(name).is_some());
-    let latest = model.past.iter().rev().find_map(|event| match &event.kind {
-        EventKind::MessageSent { message } if is_participant(&message.from) => Some(Some(message)),
-        // `beginTransaction()` sends no request, so hide the arrow of the previous request.
-        EventKind::Transaction(TransactionEvent::ClientStateChanged { state: ClientState::InTransaction, .. }) => {
-            Some(None)
+    // Describe the entry by its state, unless the picture is about epochs.
+    let wordings: &[&str] = match entry.state {
+        _ if model.shows_epochs() => &[&tr!("Epoch {epoch}")],
+        TransactionState::Empty => &[&tr!("Producer id {id}, epoch {epoch}", id = entry.producer_id)],
+        TransactionState::Ongoing => &[
+            &tr!("Adds {partitions}", partitions = added),
+            &trn!(partitions = entry.partitions.len(), "{partitions} partition", "{partitions} partitions"),
+        ],
+        TransactionState::Dead => &[],
+        _ if entry.status == EntryStatus::Due => &[tr!("After the markers"), tr!("Next" as "log entry")],
+        state if !is_decision(state) => &[tr!("Markers written"), tr!("Done" as "transaction")],
+        _ if entry.status == EntryStatus::Appended => &[tr!("Replicating")],
+        _ if has_epochs && before.is_some_and(|it| it.epoch < epoch) => {
+            &[&tr!("Decided; the epoch is now {epoch}"), &tr!("Final, epoch {epoch}"), tr!("Decided")]
         }
-        _ => None,
-    });
-    let Some(message) = latest.flatten().filter(|message| is_for_coordinator(message)) else {
-        return;
+        _ => &[tr!("The decision is final"), tr!("Decided")],
     };
 
-    // The API's name goes above the arrow if it fits. Long names take two lines.
-    let name: &[&str] = match message.api {
-        Api::InitProducerId => &["Init", "ProducerId"],
-        Api::AddPartitionsToTxn => &["Add", "Partitions"],
-        Api::AddOffsetsToTxn => &["AddOffsets"],
-        _ => &["EndTxn"],
-    };
-    let arrow = Part::arrow([gap.at(0.0, 0.58), gap.at(1.0, 0.58)], Tone::Faint, 1.5);
-    let lines = name.iter().rev().zip(0_u8..).map(|(word, row)| {
-        Font::SMALL.text(gap.at(0.5, 0.58).offset(0.0, -13.0 - 15.0 * f32::from(row)), word).dim().middle()
-    });
-    let mut item = Item::new(format!("request:{}", message.id)).with(arrow);
-    if gap.width >= 72.0 && gap.height >= 70.0 {
-        item = item.with_all(lines);
+    // With several transactional IDs, each description starts with the owner of the entry.
+    if model.ids.len() == 1 {
+        return wordings.iter().map(ToString::to_string).collect();
     }
-    picture.add(
-        item.enters_from(gap.at(0.1, 0.58))
-            .label(tr!("{api} request to the coordinator", api = format!("{:?}", message.api))),
-    );
+    let owner = crate::owner::of_id(&model.input, id).unwrap_or(id);
+    wordings
+        .iter()
+        .map(|words| tr!("{label}: {value}", label = owner, value = words))
+        .chain([owner.to_owned()])
+        .collect()
 }

@@ -1,7 +1,5 @@
 //! What a user can do in the picture: the buttons and the menu of a producer, and the Transactions switch.
 
-use std::collections::BTreeMap;
-
 use analysis::noun::translated_noun;
 use engine::Command;
 use engine::scenario::ProducerSpec;
@@ -11,14 +9,18 @@ use messages::{Message, msg, tr};
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, ItemId, MoveId, Picture, Segment};
-use viewkit::{Find, Input, Menu, Offers, Press, click, gap, live, switches};
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, ItemId, MoveId, Segment};
+use viewkit::buttons::is_listed;
+use viewkit::{Find, Input, Menu, Offers, Press, click, live, switches};
 
 use super::application::{Cursor, Output, first_key};
 use super::model::Model;
 
 const NO_TRANSACTION: Message = msg!("Without transactions, each record is final as soon as it is written.");
-const GAP: f32 = gap::SMALL;
+/// With more topics, and on a phone, one Send button writes to them in turn.
+const SEND_BUTTONS_MAX: usize = 2;
+/// A wider button does not name its topic.
+const SEND_WIDTH_MAX: f32 = 136.0;
 
 /// Transactions off or on, where the run can be replayed either way. The playground has Compare for that.
 pub fn switch(input: &Input<'_>) -> Option<Control> {
@@ -58,7 +60,7 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     commands.extend(actions::restart_producer(ProducerSpec {
         name: name.clone(),
         client: "java".to_owned(),
-        configs: BTreeMap::from([("transactional.id".to_owned(), name.clone())]),
+        configs: ordering::map([("transactional.id".to_owned(), name.clone())]),
         ..Default::default()
     }));
 
@@ -71,22 +73,8 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     Some(Press::ADD_TRANSACTIONAL_PRODUCER.entry(tr!("Add a transactional producer"), click::run(&commands)))
 }
 
-/// The actions on one producer. There are none where the user may not act.
-pub struct Buttons {
-    /// One for each topic.
-    sends: Vec<Control>,
-    /// Replaces those where they do not fit, and sends to the topics in turn.
-    send: Option<Control>,
-    /// Commit and Abort.
-    endings: Vec<Control>,
-    /// Crash, or what brings the producer back.
-    process: Option<Control>,
-    more: Option<Control>,
-    pub menu: Menu,
-}
-
 fn offers(model: &Model<'_>, producer: &ProducerSnapshot, cursor: &Cursor, send: Option<Command>) -> Offers {
-    Offers::of(model.input, |state| {
+    Offers::of(&model.input, |state| {
         let mut offers = actions::producer(state, &producer.name, send);
         offers.retain(|offer| !matches!(offer.verb, Verb::DropResponse | Verb::StopSending | Verb::ResumeSending));
         // After a timeout, the client must abort too before it can begin again.
@@ -106,138 +94,68 @@ fn send_label(topic: &str) -> String {
     tr!("Send {record}", record = translated_noun(topic))
 }
 
-impl Buttons {
-    pub fn new(model: &Model<'_>, producer: &ProducerSnapshot, outputs: &[Output], cursor: &Cursor) -> Buttons {
-        let item = ItemId::producer(&producer.name).to_string();
-        let title = model.title(&producer.name);
+/// Returns a producer's buttons and its menu. Without `has_all`, its only button crashes it or brings it back.
+pub fn of_producer(
+    model: &Model<'_>,
+    producer: &ProducerSnapshot,
+    outputs: &[Output],
+    cursor: &Cursor,
+    has_all: bool,
+) -> (Vec<Control>, Menu) {
+    let item = ItemId::producer(&producer.name).to_string();
+    let title = model.title(&producer.name);
+    let button = |id: &str, name: MoveId, text: &str, action: Action| {
+        let label = tr!("{label}: {value}", label = text, value = title);
+        let kind = ControlKind::Button(action, ButtonStyle::text(text, ButtonVariant::Plain));
+        Control::new(format!("{item}/{id}"), label, kind).named(name.on(&item))
+    };
 
-        // Each topic has its own offers, because the record of its next job differs.
-        let sending = |index: usize| {
-            let send = outputs.get(index).map(|output| output.send(model, &producer.name, cursor.next(index)));
-            offers(model, producer, cursor, send)
-        };
-
-        // Every control carries the producer's name in its ID, its label and its move id.
-        let control = |id: &str, name: MoveId, text: &str, kind| {
-            Control::new(format!("{item}/{id}"), tr!("{label}: {value}", label = text, value = title), kind)
-                .named(name.on(&item))
-        };
-        let button = |id: &str, verb: Verb, action: Action, variant: ButtonVariant| {
-            let kind = ControlKind::Button(action, ButtonStyle::text(verb.label(), variant));
-            control(id, Press::of(verb).into(), verb.label(), kind)
-        };
-
-        // There is one Send button per topic, and a general one for the topic that is furthest behind.
-        let sends = outputs.iter().enumerate().filter_map(|(index, Output { topic, .. })| {
-            let action = sending(index).action(Verb::Send)?;
-            let text = send_label(topic);
-            let kind = ControlKind::Button(action, ButtonStyle::text(&text, ButtonVariant::Plain));
-            Some(control(&format!("send:{topic}"), Press::of(Verb::Send).with(topic), &text, kind))
-        });
-        let all = sending(cursor.next_output(outputs));
-        let offered = |verb: Verb| all.button(&item, title, &[verb]);
-        let send = if model.shows_buttons { offered(Verb::Send) } else { None };
-
-        // The buttons stay in place while transactions are switched off.
-        let keeps_endings = send.is_some() && switch(model.input).is_some();
-        let endings = [("commit", Verb::Commit), ("abort", Verb::Abort)].into_iter().filter_map(|(id, verb)| {
-            let refusal = || button(id, verb, Action::Refuse(NO_TRANSACTION.to_string()), ButtonVariant::Plain);
-            offered(verb).or_else(|| keeps_endings.then(refusal))
-        });
-
-        // One button crashes the producer or brings it back.
-        let process = [Verb::Unfreeze, Verb::Restart, Verb::Crash].into_iter().find_map(|verb| {
-            let variant = if verb == Verb::Crash { ButtonVariant::Plain } else { ButtonVariant::Primary };
-            Some(button("crash", verb, all.action(verb)?, variant))
-        });
-
-        // The menu has the actions whose buttons may not fit, and those that have no button.
-        let mut menu = all.menu();
-        // Each line of the code can be run, even where its button does not fit.
-        if model.layers.code && outputs.len() > 1 {
-            menu.extend(outputs.iter().enumerate().filter_map(|(index, Output { topic, .. })| {
-                let entry = Segment::new(send_label(topic), sending(index).action(Verb::Send)?);
-                Some(entry.named(Press::of(Verb::Send).with(topic)))
-            }));
+    // Each topic has its own offers, because the record of its next job differs.
+    let sending = |index: usize| {
+        let send = outputs.get(index).map(|output| output.send(model, &producer.name, cursor.next(index)));
+        offers(model, producer, cursor, send)
+    };
+    let all = sending(cursor.next_output(outputs));
+    let mut menu = all.menu();
+    let mut buttons = Vec::new();
+    for (index, Output { topic, .. }) in outputs.iter().enumerate() {
+        let Some(action) = sending(index).action(Verb::Send) else { continue };
+        let name = Press::of(Verb::Send).with(topic);
+        if outputs.len() > 1 {
+            menu.push(Segment::new(send_label(topic), action.clone()).named(name.clone()));
         }
-        let kind = ControlKind::Menu(menu.clone(), ButtonStyle::icon(Icon::More));
-        let more = control("more", Press::MENU.into(), tr!("More actions"), kind);
-        let more = (model.shows_buttons && !menu.is_empty()).then_some(more);
-        Buttons { sends: sends.collect(), send, endings: endings.collect(), process, more, menu }
+        buttons.push(button(&format!("send:{topic}"), name, &send_label(topic), action));
+    }
+    let most = if model.input.size.is_narrow() { 1 } else { SEND_BUTTONS_MAX };
+    if outputs.len() > most || buttons.iter().any(|button| button.natural_width() > SEND_WIDTH_MAX) {
+        buttons = Vec::from_iter(all.button(&item, title, &[Verb::Send]));
     }
 
-    /// The least width of the calls in one row, if there are any.
-    pub fn calls_width(&self) -> Option<f32> {
-        self.send.is_some().then(|| width(&[self.send.as_slice(), &self.endings].concat()))
+    // Commit and Abort stay in place while the producer is down, and while transactions are switched off.
+    let subject = model.input.subject;
+    let reason = match producer.transactional_id {
+        Some(_) => Some(tr!("The producer is not running. Restart it first.")),
+        None => switch(&model.input).map(|_| NO_TRANSACTION.text()),
+    };
+    let reason = reason.filter(|_| !buttons.is_empty());
+    buttons.retain(|_| is_listed(subject, Verb::Send));
+    for (id, verb) in
+        [("commit", Verb::Commit), ("abort", Verb::Abort)].into_iter().filter(|it| is_listed(subject, it.1))
+    {
+        let refusal =
+            |reason: &str| button(id, Press::of(verb).into(), verb.label(), Action::Refuse(reason.to_owned()));
+        let offered =
+            all.button(&item, title, &[verb]).map(|control| Control { id: format!("{item}/{id}"), ..control });
+        buttons.extend(offered.or_else(|| reason.map(refusal)));
     }
+    buttons.retain(|_| has_all);
 
-    /// Fills an area with the calls: in two rows if it is high enough.
-    pub fn place_calls(&self, picture: &mut Picture, area: Area) {
-        let is_stacked = area.height >= 56.0 && !self.endings.is_empty();
-        let beside: &[Control] = if is_stacked { &[] } else { &self.endings };
-        let named =
-            Some([&self.sends, beside].concat()).filter(|row| !self.sends.is_empty() && width(row) <= area.width);
-        let first = named.unwrap_or_else(|| [self.send.as_slice(), beside].concat());
-        if is_stacked {
-            let gap = if area.height >= 80.0 { 2.0 * GAP } else { GAP };
-            fill(picture, &first, area.row(0, 2, gap));
-            fill(picture, &self.endings, area.row(1, 2, gap));
-        } else {
-            fill(picture, &first, area.split_bottom(area.height.min(46.0), 0.0).0);
-        }
-    }
-
-    /// Puts one button, which crashes the producer or brings it back, at the right end of a tile. Returns what is left.
-    pub fn place_on_tile(&self, picture: &mut Picture, tile: Area) -> Area {
-        let row = Area::around(tile.center(), tile.width - 8.0, 24.0);
-        let icon_width = self.more.as_ref().map_or(0.0, Control::natural_width);
-        let rest = self.place_process(picture, row, row.width - icon_width - 1.5 * GAP);
-        Area { width: rest.width + 8.0, ..tile }
-    }
-
-    /// Puts Crash and the menu at the right end of a row, as far as they leave `keep` free. Returns what is left.
-    pub fn place_process(&self, picture: &mut Picture, row: Area, keep: f32) -> Area {
-        let (Some(mut process), Some(more)) = (self.process.clone(), self.more.clone()) else { return row };
-        let room = row.width - keep;
-        let icon_width = more.natural_width() + GAP;
-        if room < icon_width {
-            return row;
-        }
-
-        // The Crash or Restart button drops its text if there is little room.
-        let (more_area, mut rest) = row.split_right(more.natural_width(), GAP);
-        let is_crash = matches!(&process.kind, ControlKind::Button(_, style) if style.variant == ButtonVariant::Plain);
-        let has_text = room >= icon_width + 78.0;
-        if let ControlKind::Button(_, style) = &mut process.kind {
-            style.icon = if is_crash { Some(Icon::Bolt) } else { (!has_text).then_some(Icon::Restart) };
-            style.text = style.text.take().map(|text| if has_text { text } else { String::new() });
-        }
-
-        // If only one button fits, the menu is left out.
-        if room < 2.0 * icon_width {
-            picture.controls.push(process.at(more_area));
-        } else {
-            (process.area, rest) =
-                rest.split_right(process.natural_width().max(if has_text { 74.0 } else { 0.0 }), GAP);
-            picture.controls.extend([process, more.at(more_area)]);
-        }
-        rest
-    }
-}
-
-fn width(row: &[Control]) -> f32 {
-    row.iter().map(|control| control.natural_width() + GAP).sum::<f32>() - GAP
-}
-
-/// Stretches buttons across a row, to equal widths if their texts allow it.
-fn fill(picture: &mut Picture, row: &[Control], area: Area) {
-    let column = |index: usize| area.column(index, row.len(), if area.height >= 36.0 { 2.0 * GAP } else { GAP });
-    let is_even = row.iter().all(|control| control.natural_width() <= column(0).width);
-    let spare = (area.width - width(row)) / row.len() as f32;
-    let mut x = area.x;
-    for (index, control) in row.iter().enumerate() {
-        let place = if is_even { column(index) } else { Area { x, width: control.natural_width() + spare, ..area } };
-        x = place.right() + GAP;
-        picture.controls.push(control.clone().at(place));
-    }
+    // Among several producers, not all buttons may fit. For one that has stopped, the way back then matters most.
+    let process = [Verb::Crash, Verb::Unfreeze, Verb::Restart];
+    let way_back = [Verb::Unfreeze, Verb::Restart].into_iter().find(|verb| all.is_possible(*verb));
+    let control = all.button(&item, title, way_back.as_ref().map_or(&process, std::slice::from_ref));
+    let control = control.filter(|_| process.iter().any(|verb| is_listed(subject, *verb)));
+    let place = if way_back.is_some() && model.flow.producers.len() > 1 { 0 } else { buttons.len() };
+    buttons.splice(place..place, control.map(|control| Control { id: format!("{item}/crash"), ..control }));
+    (buttons, menu)
 }

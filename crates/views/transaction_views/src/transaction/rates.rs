@@ -6,9 +6,7 @@ use messages::{tr, trn};
 use picture::{Area, Color, Item, Part, Picture, Shade, Tone};
 use viewkit::{Font, Run, font_size, shapes};
 
-use super::chips::first_fitting;
-use super::detail::Detail;
-use super::participants::Participants;
+use engine::snapshot::ProducerSnapshot;
 
 /// The delay that fills its bar. It is fixed, so that runs with different sizes share a scale.
 const DELAY_FULL: Duration = Duration::from_secs(4);
@@ -16,8 +14,8 @@ const DELAY_FULL: Duration = Duration::from_secs(4);
 const STRIP_HEIGHT: f32 = 42.0;
 const SPANS_MAX: usize = 100;
 
-pub fn height(detail: Detail) -> f32 {
-    if detail == Detail::Least { 34.0 } else { 36.0 + STRIP_HEIGHT }
+pub fn height(is_low: bool) -> f32 {
+    if is_low { 34.0 } else { 36.0 + STRIP_HEIGHT }
 }
 
 pub struct RateBars {
@@ -28,8 +26,8 @@ pub struct RateBars {
 
 impl RateBars {
     /// `None` unless the only producer has a transactional workload with a `rate`.
-    pub fn new(participants: &Participants<'_>, run: &Run<'_>) -> Option<RateBars> {
-        let [producer] = participants.producers[..] else { return None };
+    pub fn new(producers: &[&ProducerSnapshot], run: &Run<'_>) -> Option<RateBars> {
+        let [producer] = producers[..] else { return None };
         let workload = run.starts.last_workload(&producer.name, run.last.moment)?;
         Some(RateBars { rates: Rates::new(run.present(), producer, &workload)?, until: run.last.moment.time })
     }
@@ -49,7 +47,7 @@ impl RateBars {
             Part::rect(Area { x: track.x + x(from), width: x(to) - x(from), ..track }, 0.0).fill(color)
         };
         let sending = Tone::Accent.shade(Shade::Soft);
-        let waiting = Tone::Ink.shade(Shade::Text);
+        let waiting = Tone::Dim.shade(Shade::Strong);
         let blocks = |it: &Span| [block(it.opened, it.decided, sending), block(it.decided, it.replaced, waiting)];
 
         // The title explains the colors if there is room.
@@ -62,9 +60,9 @@ impl RateBars {
             ),
             count,
         ];
-        let titles = wordings.iter().map(|words| Font::SMALL.text(line.at(0.0, 0.45), words).dim());
+        let title = Font::SMALL.whole(line.at(0.0, 0.45), &wordings, line.width).map(picture::Text::dim);
         let item = Item::new("transactions").with(Part::rect(track, 0.0).fill(Tone::Dim.shade(Shade::Wash)));
-        item.with_all(first_fitting(titles, line.width)).with_all(spans.iter().flat_map(blocks)).label(&wordings[1])
+        item.with_all(title).with_all(spans.iter().flat_map(blocks)).label(&wordings[1])
     }
 
     /// Two bars side by side, above the strip if there is room for it.
@@ -91,10 +89,10 @@ impl RateBars {
         for (place, (name, wordings, share, tone)) in bars.into_iter().enumerate() {
             let (line, track) = area.column(place, 2, 16.0).split_top(area.height * 0.58, 0.0);
             let size = if area.height >= 40.0 && area.width >= 600.0 { font_size::HEADING } else { font_size::SMALL };
-            let titles = wordings.iter().map(|words| Font::bold(size).text(line.at(0.0, 0.45), words).tone(tone));
+            let title = Font::bold(size).whole(line.at(0.0, 0.45), &wordings, line.width);
             let item = Item::new(name)
                 .with_all(shapes::progress(track, share, tone))
-                .with_all(first_fitting(titles, line.width));
+                .with_all(title.map(|title| title.tone(tone)));
             picture.add(item.named(name, tone).label(&wordings[0]));
         }
     }

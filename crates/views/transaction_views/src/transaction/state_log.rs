@@ -1,16 +1,13 @@
-//! The coordinator's records in `__transaction_state`: those written, and those still to come.
-
-use std::collections::BTreeMap;
+//! The coordinator's records in `__transaction_state`: those written, and one that is due.
 
 use engine::event::TopicPartition;
 use engine::snapshot::TransactionSnapshot;
 use engine::transaction::{TransactionEvent, TransactionState};
-use engine::{Event, EventKind, Moment};
+use engine::{Event, EventKind};
+use ordering::Order;
 use viewkit::Run;
 
-use super::participants::Participants;
-
-/// More than the widest card shows, of the past and of the future each.
+/// More than the widest frame shows.
 const ENTRIES_MAX: usize = 24;
 
 /// One state of a transactional id.
@@ -23,8 +20,6 @@ pub struct Entry<'a> {
     pub epoch: u16,
     pub partitions: &'a [TopicPartition],
     pub status: EntryStatus,
-    /// When it is appended; the start of the run if that event is no longer kept.
-    pub moment: Moment,
 }
 
 /// How far an entry is.
@@ -34,11 +29,9 @@ pub enum EntryStatus {
     Appended,
     /// Not written, but certain to follow the decision before it.
     Due,
-    /// Known only from the look-ahead.
-    Future,
 }
 
-/// The entries of all transactional ids of the participants, in the order in which they are written.
+/// The entries of all transactional ids in view, in the order in which they are written.
 pub struct StateLog<'a> {
     pub entries: Vec<Entry<'a>>,
     /// What the coordinators know now.
@@ -47,41 +40,22 @@ pub struct StateLog<'a> {
 
 impl<'a> StateLog<'a> {
     /// Written entries come from the snapshot, which leaves out what a crash has truncated.
-    pub fn new(participants: &Participants<'_>, run: &Run<'a>) -> StateLog<'a> {
-        let is_participant = |entry: &Entry<'_>| participants.ids.contains(entry.transactional_id);
-
+    pub fn new(ids: &[&str], run: &Run<'a>) -> StateLog<'a> {
         // The snapshot does not say when an entry was written, so take that from the events.
-        let recent = run.past.iter().rev().filter_map(logged).filter(is_participant).take(2 * ENTRIES_MAX);
-        let mut moments = BTreeMap::new();
-        for entry in recent {
-            moments.entry((entry.transactional_id, entry.offset)).or_insert(entry.moment);
-        }
+        let recent = Vec::from_iter(run.past.iter().rev().filter_map(logged).take(2 * ENTRIES_MAX));
 
         // Merge the logs of all transactional IDs in the order of writing, and keep the latest entries.
-        let transactions: Vec<_> = run
-            .snapshot
-            .transactions
-            .iter()
-            .filter(|known| participants.ids.contains(&*known.transactional_id))
-            .collect();
+        let transactions: Vec<_> =
+            run.snapshot.transactions.iter().filter(|known| ids.contains(&&*known.transactional_id)).collect();
         let mut entries: Vec<Entry<'a>> = transactions.iter().flat_map(|known| written(known)).collect();
-        for entry in &mut entries {
-            entry.moment = moments.get(&(entry.transactional_id, entry.offset)).copied().unwrap_or_default();
-        }
-        entries.sort_by_cached_key(|entry| entry.moment);
+        entries.order_by_key(|entry| {
+            let own = recent.iter().find(|(id, offset, _)| (*id, *offset) == (entry.transactional_id, entry.offset));
+            own.map_or(0, |(.., event)| *event)
+        });
         entries.drain(..entries.len().saturating_sub(ENTRIES_MAX));
 
-        // Append the future entries. A decision is always followed by its completion, which must not be listed twice.
-        let mut future: Vec<_> =
-            run.future.iter().filter_map(logged).filter(is_participant).take(ENTRIES_MAX).collect();
-        if let Some(due) = entries.last().and_then(Entry::completion) {
-            let is_same = |next: &Entry<'_>| next.transactional_id == due.transactional_id && next.state == due.state;
-            if future.first().is_some_and(is_same) {
-                future.remove(0);
-            }
-            entries.push(due);
-        }
-        entries.extend(future);
+        // A decision is always followed by its completion.
+        entries.extend(entries.last().and_then(Entry::completion));
         StateLog { entries, transactions }
     }
 
@@ -125,32 +99,15 @@ fn written(known: &TransactionSnapshot) -> impl Iterator<Item = Entry<'_>> {
             epoch: record.epoch.unwrap_or(0),
             partitions: &record.partitions,
             status: if is_pending { EntryStatus::Appended } else { EntryStatus::Replicated },
-            moment: Moment::default(),
         }
     })
 }
 
-fn logged(event: &Event) -> Option<Entry<'_>> {
-    let EventKind::Transaction(TransactionEvent::TransactionStateLogged {
-        transactional_id,
-        state,
-        producer_id,
-        epoch,
-        partitions,
-        offset,
-        ..
-    }) = &event.kind
+/// The transactional id and the offset of the entry that an event writes, and the index of that event.
+fn logged(event: &Event) -> Option<(&str, u64, u64)> {
+    let EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, offset, .. }) = &event.kind
     else {
         return None;
     };
-    Some(Entry {
-        transactional_id,
-        offset: *offset,
-        state: *state,
-        producer_id: *producer_id,
-        epoch: *epoch,
-        partitions,
-        status: EntryStatus::Future,
-        moment: event.moment,
-    })
+    Some((transactional_id, *offset, event.index))
 }

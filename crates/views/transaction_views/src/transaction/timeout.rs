@@ -13,7 +13,8 @@ use viewkit::{Font, Input, Wait};
 
 use super::excerpt;
 use super::model::Model;
-use super::participants::Participants;
+use engine::snapshot::ProducerSnapshot;
+use world::Client;
 
 /// Where the limit is on the gauge, at most. The rest is for the time until the coordinator next checks.
 const LIMIT_AT: f32 = 0.8;
@@ -22,29 +23,31 @@ pub const HEIGHT: f32 = 48.0;
 /// With more checks than this within the limit, they are not marked.
 const CHECKS_MAX: u64 = 12;
 
-/// Counts down to the next abort: the coordinator's first check after an open transaction's timeout.
-pub fn countdown(model: &Model<'_>) -> Option<Wait> {
-    // Unless the user can let it expire, a timeout that nobody has set or will reach only distracts.
-    let is_set =
-        model.input.run().scenario.producers.iter().any(|it| it.configs.contains_key("transaction.timeout.ms"));
-    let is_incidental = !model.has_buttons && model.timeout.is_none() && !is_set;
-    if is_incidental && !viewkit::status::is_awaited(model.input, TimerKind::Transaction) {
-        return None;
-    }
+/// Counts down to the abort of a producer's open transaction: the coordinator's first check after its timeout. A timeout
+/// that nobody has set or will reach only distracts, so it is then only in the producer's menu.
+pub fn attach(model: &Model<'_>, client: &mut Client, producer: &ProducerSnapshot) {
+    let input = &model.input;
     let is_steady = model.rates.as_ref().is_some_and(|bars| bars.rates.is_steady);
-    if is_steady || !model.input.shows_future {
-        return None;
-    }
-    let open = model.log.transactions.iter().filter_map(|known| Some((*known, abort_timer(model.input, known)?)));
-    let (known, timer) = open.min_by_key(|(_, timer)| timer.until)?;
-    let interval = check_interval(model.input, known)?;
-    // With frequent checks, the abort comes at the timeout itself. The card's title already names the transaction.
-    let what = match interval {
+    let known = model.log.transactions.iter().find(|known| Some(known.producer_id) == producer.producer_id);
+    let known = known.filter(|known| known.epoch == producer.producer_epoch && input.shows_future && !is_steady);
+    let Some((known, timer)) = known.and_then(|known| Some((known, abort_timer(input, known)?))) else { return };
+
+    // With frequent checks, the abort comes at the timeout itself.
+    let what = match check_interval(input, known) {
         // Translators: These are about a transaction, and are the event of the countdown "{event} in {time}".
-        ..=1_000_000 => vec![tr!("Times out").to_owned()],
+        Some(..=1_000_000) => vec![tr!("Times out").to_owned()],
         _ => countdown::on_owner(timer.kind).into_iter().skip(1).map(str::to_owned).collect(),
     };
-    Some(Wait { what, ..Wait::on_owner(timer, "transaction".to_owned()) })
+    let is_set = input.run().scenario.producers.iter().any(|it| it.configs.contains_key("transaction.timeout.ms"));
+    let is_shown = client.wait.is_some() || is_set || model.timeout.is_some();
+    flow::waits::attach(
+        input,
+        &Wait { what, ..Wait::on_owner(timer, format!("transaction:{}", producer.name)) },
+        client,
+    );
+    if !is_shown && !viewkit::status::is_awaited(input, TimerKind::Transaction) {
+        client.wait = None;
+    }
 }
 
 fn abort_timer<'a>(input: &Input<'a>, known: &TransactionSnapshot) -> Option<&'a Timer> {
@@ -82,11 +85,11 @@ fn timed_out(event: &Event) -> Option<(&str, u64, u64)> {
 }
 
 impl Timeout {
-    /// Follows the first id of the participants whose transaction times out, if there is one.
-    pub fn new(participants: &Participants<'_>, input: &Input<'_>) -> Option<Timeout> {
+    /// Follows the first of these ids whose transaction times out, if there is one.
+    pub fn new(ids: &[&str], input: &Input<'_>) -> Option<Timeout> {
         let run = input.run();
         let (id, aborted_after, limit) =
-            excerpt::events(run).filter_map(timed_out).find(|(id, ..)| participants.ids.contains(id))?;
+            excerpt::events(run).filter_map(timed_out).find(|(id, ..)| ids.contains(id))?;
 
         // An expired transaction stays on the gauge until the coordinator logs a state that is not part of its abort.
         let moves_on = |event: &Event| {
@@ -120,7 +123,7 @@ impl Timeout {
         let open_for = self.open_for.unwrap_or(0);
         let whole = (self.limit.max(1) as f32 / LIMIT_AT).max(self.aborted_after.max(open_for) as f32 * 1.03);
         let late = track.split_left(track.width * self.limit as f32 / whole, 0.0).1;
-        let tone = if self.has_expired || open_for > self.limit { Tone::Bad } else { Tone::Warn };
+        let tone = if self.has_expired || open_for > self.limit { Tone::Bad } else { Tone::Accent };
 
         // The line above the bar says how long the transaction has been open, and how often the coordinator checks.
         let (time, ink) = match self.open_for {

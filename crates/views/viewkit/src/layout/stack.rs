@@ -2,6 +2,8 @@
 //!
 //! A length is in pixels. It is a height if the stack is vertical, and a width if the stack is horizontal.
 
+use ordering::Order;
+
 use super::{Extent, Span};
 
 /// The fraction of the space that headings may use before ordinary rows are placed.
@@ -180,7 +182,7 @@ impl Stack {
         }
 
         // The selected rows are drawn in their original order.
-        selection.iter_mut().flatten().for_each(|shown| shown.sort_by_cached_key(|row| *row as u32));
+        selection.iter_mut().flatten().for_each(|shown| shown.order_by_key(|row| *row as u32));
         selection
     }
 
@@ -189,7 +191,7 @@ impl Stack {
         let titled = self.sections.iter().enumerate().filter(|(_, section)| section.heading > 0.0);
         let mut headings = Vec::from_iter(titled.map(|(index, section)| (section.priority, index, None)));
         for candidates in [&mut rows, &mut headings] {
-            candidates.sort_by_cached_key(|(priority, ..)| priority.order());
+            candidates.order_by_key(|(priority, ..)| priority.order());
         }
         let mut left = room * HEADINGS_SHARE;
         let is_early = |(priority, section, _): &&Candidate| {

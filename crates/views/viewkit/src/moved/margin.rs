@@ -1,6 +1,7 @@
 //! The margin at the end of each lane, with an outline for every key that the other run has in that partition.
 
 use messages::{tr, trn};
+use ordering::Order;
 use picture::marks::{self, Emphasis};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Swatch, Tone};
 
@@ -186,7 +187,7 @@ fn draw_outlines(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, ma
     // If not all keys fit, the last place counts the others. The selected key stands next to the gutter, for its arrow.
     let capacity = columns * rows_max;
     if entries.len() > capacity || columns > 1 {
-        entries.sort_by_cached_key(|outline| !moved.is_selected(outline.entry));
+        entries.order_by_key(|outline| !moved.is_selected(outline.entry));
     }
     let outlined = if entries.len() > capacity { (capacity - 1).max(1) } else { entries.len() };
     let hidden = entries.len() - outlined;

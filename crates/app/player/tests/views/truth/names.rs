@@ -78,7 +78,9 @@ impl Names {
         let find = |is_wanted: &dyn Fn(&str) -> bool| {
             let has_frame =
                 |id: &str| id.starts_with("partition:") || id.starts_with("tile:") || id.starts_with("awaited:");
-            let is_tag = |item: &Item| matches!(screen.view, "topic" | "overview") && has_frame(own_id(item));
+            let is_tag = |item: &Item| {
+                matches!(screen.view, "topic" | "overview" | "transaction" | "pipeline") && has_frame(own_id(item))
+            };
             let items = screen.items.iter().filter(|item| !is_tag(item));
             let mut lines = items.flat_map(|item| texts(item).map(move |text| (item, text.content())));
             let (item, line) = lines.find(|(_, line)| !line.ends_with('/') && words(line).any(is_wanted))?;

@@ -17,9 +17,13 @@ pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
         let says = |words: &str| contents.iter().flat_map(|it| texts(it)).any(|it| it.content().contains(words));
         let has_batch = !consumer.poll.batch.is_empty();
         let callback = callback(state, consumer).filter(|_| screen.subject.shows("callbacks"));
+        let has_countdown = screen.item(&format!("countdown:poll:{}", consumer.name)).is_some();
         let rules = [
             ("batch not drawn", has_batch && contents.iter().all(|it| it.tone_as("batch").is_none())),
-            ("poll countdown not drawn", time_since_poll(screen, state, consumer).is_some_and(|time| !says(&time))),
+            (
+                "poll countdown not drawn",
+                !has_countdown && time_since_poll(screen, state, consumer).is_some_and(|time| !says(&time)),
+            ),
             ("callback not drawn", callback.is_some_and(|name| !contents.iter().any(|it| names_call(it, name)))),
         ];
         breaches.extend(rules.into_iter().filter(|it| it.1).map(|(rule, _)| (rule, consumer.name.to_string())));

@@ -32,7 +32,15 @@ pub fn check_stage(player: &Player, stage: Stage, room: &Room, picture: &Picture
     let body = picture.content().filter(|area| area.y >= top).reduce(Area::union).unwrap_or_default();
     let is_large = !stage.is_slide && stage.size.height >= PAGES[3].height;
     let is_notice = picture.items.iter().any(|item| own_id(item) == "notice");
-    if is_large && !is_notice && body.height < (picture.size.height - top) * FILLED_MIN {
+
+    // A lane or two cannot fill a large stage, so they are magnified and stand in its middle.
+    let has_lanes = picture.items.iter().any(|item| own_id(item).starts_with("room:"));
+    let is_centered = (body.center().y - top.midpoint(picture.size.height)).abs() < 0.1 * picture.size.height;
+    if is_large
+        && !is_notice
+        && !(has_lanes && is_centered && room.factor > 1.25)
+        && body.height < (picture.size.height - top) * FILLED_MIN
+    {
         breaches.push(("the stage is not filled", format!("{:.0} px with the factor {}", body.height, room.factor)));
     }
     breaches

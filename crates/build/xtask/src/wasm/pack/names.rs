@@ -15,10 +15,24 @@ const LESSON_PARTS: [&str; 8] =
 /// The tools, and the parts that come on top of them.
 const TOOL_PARTS: [&str; 5] = ["tools", "labs", "failures", "logs", "api"];
 
+/// The views that share the crate `flow` with `topic`.
+const FLOW_VIEWS: [&str; 3] = ["transaction", "pipeline", "consumer"];
+
 /// The pack for a module of this size that these parts use.
 pub fn pack_of(users: &BTreeSet<&str>, bytes: u64) -> String {
+    if users.contains("topic") && FLOW_VIEWS.iter().any(|view| users.contains(view)) {
+        // These views take what `topic` shares with others as it is, and the rest in one pack.
+        let name = pack_of(&(users - &BTreeSet::from(FLOW_VIEWS)), bytes);
+        return if name == "topic" { "flow".to_owned() } else { name };
+    }
     let name = pack_name(users, bytes);
     let name = spare_largest_pages(&name, users);
+
+    // These views are the largest, so they must not load a pack of odds and ends for the little that they share with it.
+    let is_odds_and_ends = ["simulator-extras", "simulator-group", "incident-extras", "views-shared"].contains(&name);
+    if is_odds_and_ends && FLOW_VIEWS.iter().any(|view| users.contains(view)) {
+        return "simulator".to_owned();
+    }
     spare_figures(name, users).to_owned()
 }
 
@@ -252,6 +266,14 @@ mod tests {
     }
 
     #[test]
+    fn the_views_of_one_arrangement_share_one_pack() {
+        let pack = |users: &'static str| pack_of(&users.split(' ').collect(), 1_000);
+        assert_eq!(["overview topic transaction", "consumer pipeline topic"].map(pack), ["flow"; 2]);
+        assert_eq!(["sequence topic transaction", "group transaction"].map(pack), ["topic-shared", "simulator"]);
+        assert_eq!(["overview topic", "simulator topic transaction"].map(pack), ["topic", "simulator"]);
+    }
+
+    #[test]
     fn the_playground_loads_neither_the_labs_nor_the_api() {
         let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
         assert_eq!(["api", "api labs", "api failures"].map(name), ["api", "labs", "failures"]);
@@ -269,7 +291,7 @@ mod tests {
     fn the_largest_page_does_not_carry_what_only_others_share() {
         let pack = |users: &'static str| spare_largest_pages("simulator", &users.split(' ').collect());
         assert_eq!(["group topic", "pipeline transaction"].map(pack), ["simulator", "simulator-extras"]);
-        assert_eq!(["topic transaction", "group transaction"].map(pack), ["simulator-topic", "simulator-group"]);
+        assert_eq!(["sequence topic", "group transaction"].map(pack), ["simulator-topic", "simulator-group"]);
         let pack = |users: &'static str| spare_largest_pages("lesson", &users.split(' ').collect());
         assert_eq!(["incident lesson_page lesson_widget", "lesson_page lesson_widget"].map(pack), ["lesson", "steps"]);
     }

@@ -143,7 +143,7 @@ impl Boxes<'_> {
     /// Returns a batch's state, its size as text, and its color.
     fn caption(&self, batch: &Batch<'_>) -> (String, String, Tone) {
         let now = self.model.input.now;
-        let is_running = self.model.now.is_some_and(crate::topic::is_running);
+        let is_running = self.model.now.is_some_and(flow::process::is_running);
         let lingers = self.plan.configs.contains_key("linger.ms") && self.plan.settings.linger.0 > 0;
 
         // The state says what the batch is waiting for, or why it was sent.

@@ -3,6 +3,7 @@
 use messages::{tr, trn};
 use moves::actions;
 use moves::actions::Verb;
+use ordering::Order;
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Tone, marks, point};
 use viewkit::layout::Attention;
 use viewkit::{Find, Font, Offers, font_size, shapes};
@@ -32,12 +33,10 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
     if total > most {
         let attention = Attention::new(lookup.input);
         let rank = |id: u32| folding::rank(&attention, &ItemId::Broker(id));
-        ids.sort_by_cached_key(
-            |id| if Some(*id) == host { 0 } else { 2 * rank(*id) + u32::from(!replicas.contains(id)) },
-        );
+        ids.order_by_key(|id| if Some(*id) == host { 0 } else { 2 * rank(*id) + u32::from(!replicas.contains(id)) });
         ids.truncate(most);
     }
-    ids.sort();
+    ids.order();
     let (note, area) = area.split_bottom(if total > most { 16.0 } else { 0.0 }, 0.0);
     if total > most {
         picture.add(shapes::omitted("brokers", note, &[(total - most, "broker")]));
