@@ -198,9 +198,14 @@ impl<'a> Model<'a> {
 
     fn find_consumers(&mut self) {
         let run = self.run;
-        let running: LiteMap<_, _> = LiteMap::from_iter(run.snapshot.consumers.iter().map(|now| (&*now.name, now)));
-        let specs: LiteMap<_, _> =
-            LiteMap::from_iter(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
+        let mut running = LiteMap::new_vec();
+        for now in &run.snapshot.consumers {
+            running.insert(&*now.name, now);
+        }
+        let mut specs = LiteMap::new_vec();
+        for spec in &run.scenario.consumers {
+            specs.insert(spec.name.as_str(), spec);
+        }
         let mut places = LiteMap::new_vec();
         for last in &run.last.consumers {
             let name = &*last.name;

@@ -448,7 +448,7 @@ fn state_of(runner: &LessonRunner, player: &Player) -> LessonState {
     LessonState {
         page: Rc::new(runner.page(player)),
         settings: runner.settings().clone(),
-        panels: runner.panels().iter().copied().collect(),
+        panels: runner.panels().clone(),
         view: player.view(),
         sides: player.sides(),
         completed: progress.map(|progress| progress.steps.clone()).unwrap_or_default(),

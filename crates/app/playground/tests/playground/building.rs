@@ -238,6 +238,7 @@ fn a_transaction_spans_two_topics() {
 fn the_coordinators_box_leads_to_its_broker_in_the_middle_of_a_commit() {
     let mut page = with_open_transaction();
     page.player.set_view(View::Transaction);
+    page.player.perform(&Action::View(ViewChange::Show("details".into(), "on".into()))).unwrap();
     page.take("producer web-shop: Commit").unwrap();
     let first = page.state().transactions[0].coordinator;
     let Some(Action::View(ViewChange::Select(id))) = page.picture(SIZES[1]).item("coordinator").unwrap().click.clone()

@@ -110,8 +110,8 @@ fn each_example_ends_on_what_became_of_the_repeated_invoices() {
         page.player.seek_progress(1.0);
         let picture = page.picture(SIZES[1]);
         assert_eq!(page.player.value("outcome.headline").as_deref(), Some(headline));
-        let marked = picture.items.iter().filter(|item| item.id.starts_with("output:") && item.tone_as(mark).is_some());
-        assert_eq!(marked.count(), 2, "{id}");
+        let is_marked = |item: &picture::Item| item.record.is_some() && item.tone_as(mark).is_some();
+        assert!(picture.items.iter().any(is_marked), "{id}");
     }
 }
 

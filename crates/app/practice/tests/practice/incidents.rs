@@ -128,7 +128,7 @@ fn transactions() {
         "I3",
         &[
             "Shop: Sent 6 records & Topic orders: 1 partition, 9 records",
-            "Crashed after charge & , restarted",
+            ">Restarted< & processed twice by Billing",
             "Offsets 3 to 5: 3 processed twice",
             "3 failed & Topic orders: 1 partition, 9 records",
         ],
@@ -142,7 +142,7 @@ fn operations() {
 
 #[test]
 fn an_incident_opens_on_its_symptom_and_not_on_the_state_of_a_client() {
-    let cases = [("I1", &["Out of order"][..]), ("I2", &["Select to examine"]), ("I3", &["key again", ">twice<"])];
+    let cases = [("I1", &["Out of order"][..]), ("I2", &["Select to examine"]), ("I3", &["key again", ">×2<"])];
     for (id, signs) in cases {
         for (seed, start) in causes(id).iter().enumerate() {
             let drawn = show(&start.playback().unwrap()).1.svg(FORMATS[0].size, picture::Theme::Light);

@@ -318,8 +318,12 @@ impl Form<'_> {
             let mut row = lines.take_apart(BUTTON);
 
             // A single button does not stretch across a wide block.
-            if let ([width], Side::Right) = (&own[..], self.side) {
-                row.width = row.width.min(width + 2.0 * BUTTON);
+            if let [width] = &own[..]
+                && (self.side == Side::Right || client.buttons.len() == 1)
+            {
+                let rest = (row.width - width - 2.0 * BUTTON).max(0.0);
+                row.x += if self.side == Side::Right { 0.0 } else { rest / 2.0 };
+                row.width -= rest;
                 spare = row.width - width;
             }
             for width in &own {

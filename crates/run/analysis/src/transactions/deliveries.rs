@@ -1,7 +1,5 @@
 //! What the consumers of one isolation level have received of the records in some logs.
 
-use std::collections::BTreeSet;
-
 use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
 use ordering::Order;
 
@@ -98,8 +96,8 @@ fn receipts<'a>(
     members: &[&ConsumerSnapshot],
     is_read_committed: bool,
 ) -> Vec<Receipt<'a>> {
-    let read: BTreeSet<_> =
-        members.iter().flat_map(|one| &one.recent).map(|read| (read.offset, read.partition, &*read.topic)).collect();
+    let read = members.iter().flat_map(|one| &one.recent);
+    let read = ordering::set(read.map(|read| (read.offset, read.partition, &*read.topic)));
     // What a busy consumer read may have dropped out of its recent records.
     let busy: Vec<_> =
         members.iter().filter(|one| one.recent.len() >= RECENT_MAX).flat_map(|one| &one.positions).collect();

@@ -142,9 +142,8 @@ fn copy(
     tile.state = state;
     tile.is_selected = stage == ProcessingState::Active;
     let times = if fate == Fate::MoreOften { "3+" } else { "×2" };
-    let is_marked = is_repeat && model.input.subject.symptom.is_none();
     tile.badge =
-        is_marked.then(|| Status { wordings: vec![times.to_owned()], ..flow::records::badge(Harm::Reprocessed) });
+        is_repeat.then(|| Status { wordings: vec![times.to_owned()], ..flow::records::badge(Harm::Reprocessed) });
 
     let record = stored.as_ref().and_then(|record| record.key_text.as_deref()).unwrap_or(tr!("Record"));
     let mut item = Item::new(format!("held:{}:{partition}@{offset}", member.name)).with_all(tile.parts(area));

@@ -61,9 +61,12 @@ pub fn amend(model: &Model<'_>, flow: &flow::Model<'_>, world: &mut World, is_in
             }
         }
 
-        // The rows below show the lag, and the repeats too if they are aligned with the lane.
-        lane.brackets
-            .retain(|it| it.item.tone_as("lag").is_none() && !(is_inline && it.item.tone_as("duplicates").is_some()));
+        // The rows below show the lag, and the repeats too if they are aligned with the lane. In an incident, the
+        // offsets of the repeats would name the cause.
+        let hides_repeats = is_inline || model.input.subject.symptom.is_some();
+        lane.brackets.retain(|it| {
+            it.item.tone_as("lag").is_none() && !(hides_repeats && it.item.tone_as("duplicates").is_some())
+        });
         for stretch in &log.stretches {
             let [long, short] = match stretch.fate {
                 Fate::Uncommitted => [tr!("Processed, not committed"), tr!("Not committed")],
@@ -90,10 +93,23 @@ pub fn amend(model: &Model<'_>, flow: &flow::Model<'_>, world: &mut World, is_in
 
 pub fn amend_entry(model: &Model<'_>, log: &Log<'_>, offset: u64, entry: &mut Entry) {
     let Some(fate) = model.log(log).and_then(|log| log.fate_at(offset)) else { return };
+    if let Content::Record(tile) = &mut entry.content
+        && model.input.subject.symptom.is_some()
+        && repeats_key(log, offset)
+    {
+        tile.badge = Some(Status::new(tr!("key again"), Tone::Bad).or(tr!("again")));
+    }
     if matches!(entry.content, Content::Record(_) | Content::Unknown(_)) {
         entry.item.names.extend(name(fate));
         let is_said = matches!(fate, Fate::Twice | Fate::Skipped) && matches!(entry.content, Content::Record(_));
         let detail = if is_said { String::new() } else { tr!(", {detail}", detail = meaning(fate)) };
         entry.item.label = entry.item.label.take().map(|label| label + &detail);
     }
+}
+
+/// Whether an earlier record of a log has the same key.
+fn repeats_key(log: &Log<'_>, offset: u64) -> bool {
+    let mut newest_first = log.records.iter().rev().skip_while(|stored| stored.offset > offset);
+    let key = newest_first.next().and_then(|stored| stored.record.key.as_ref());
+    key.is_some() && newest_first.any(|stored| stored.record.key.as_ref() == key)
 }

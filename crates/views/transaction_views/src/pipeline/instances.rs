@@ -57,6 +57,9 @@ fn amend_client(chain: &Chain<'_>, stage: &Stage<'_>, instance: &Instance, clien
 
     let is_crashed = state == Some(ConsumerState::Crashed);
     let history = crash.map(|time| crash_status(chain, stage, instance, time, !is_crashed));
+    if let Some((label, history)) = client.item.label.as_mut().zip(history.as_ref()) {
+        *label += &format!(". {}", history.wordings[0]);
+    }
     let own = client.status.take().filter(|status| status.is_alarming() && !(is_crashed && history.is_some()));
     let status = own.or_else(|| ending(chain, instance)).or(history);
     client.status = match (status, epoch(chain, instance)) {

@@ -1,5 +1,7 @@
 //! Marks how far an application has got in its inputs, and the records that it has processed again.
 
+use audit::Harm;
+use engine::snapshot::{Fate, LogRecord};
 use parts::Status;
 use picture::{Item, Tone};
 use viewkit::logs::Log;
@@ -8,11 +10,29 @@ use world::{Bracket, Content, Entry, Limit, World};
 use super::chain::{Chain, Stage};
 use crate::badge::Badge;
 
+/// The most duplicated or aborted outputs that a lane keeps in sight.
+const WASTED_MAX: usize = 2;
+
 pub fn amend(chain: &Chain<'_>, stage: &Stage<'_>, world: &mut World) {
     let application = stage.application;
     for topic in &mut world.topics {
         let roles = [("input", application.inputs.contains(&topic.name)), ("output", application.output == topic.name)];
         topic.item.names.extend(roles.iter().filter(|(_, has)| *has).map(|(name, _)| ((*name).to_owned(), Tone::Ink)));
+    }
+
+    // The duplicated or aborted outputs are the point of the picture, so they stay in sight in a log that folds.
+    for lane in world.lanes_mut().filter(|lane| lane.rank.is_some()) {
+        let log = chain.flow.log(lane.key);
+        let is_wasted = |stored: &&LogRecord| {
+            let is_aborted = stored.origin.is_some_and(|it| it.fate == Some(Fate::Aborted) && it.marker.is_none());
+            is_aborted || chain.flow.run.audit.harm_at(log.topic, log.number, stored.offset) == Some(Harm::Duplicated)
+        };
+        let outputs = if application.output == log.topic { log.records } else { &[] };
+        let wasted = Vec::from_iter(outputs.iter().rev().filter(is_wasted).take(WASTED_MAX).map(|it| it.offset));
+        if !wasted.is_empty() && !lane.content.needs_first_anchor {
+            lane.content.needs_first_anchor = true;
+            lane.content.anchors.splice(..0, wasted);
+        }
     }
 
     for (input, progress) in stage.progress.inputs.iter().zip(&stage.progress.progress) {

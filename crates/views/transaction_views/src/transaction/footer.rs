@@ -42,10 +42,12 @@ fn is_own(name: &str) -> bool {
     name.starts_with("state:") || [coordinator::ID, "timeout", "throughput", "delay"].contains(&name)
 }
 
-/// Whether a text points at something in the footer, or its author has asked for that by name.
+/// Whether a text points at something in the footer, or its author has asked for that by name. In the playground, the
+/// coordinator leads to the card of its broker.
 pub fn is_needed(model: &Model<'_>) -> bool {
     let subject = model.input.subject;
     subject.named.iter().any(|name| is_own(name))
+        || (subject.options.opens_cards && coordinator::is_shown(model))
         || ["coordinator-log", "rates"].iter().any(|it| subject.names_layer(it))
 }
 

@@ -111,7 +111,8 @@ pub fn add_headings(model: &Model<'_>, world: &mut World, has_bands: bool) {
             Some(tr!("epoch {epoch}", epoch = origin.epoch))
         } else {
             let producer = &*entry.record.producer;
-            (names_producers && marker_in(entry).is_none() && !producer.is_empty())
+            let is_transactional = origin.is_some_and(|origin| origin.is_transactional);
+            (names_producers && is_transactional && marker_in(entry).is_none() && !producer.is_empty())
                 .then(|| model.title(producer).to_owned())
         }
     };

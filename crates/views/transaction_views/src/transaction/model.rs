@@ -7,6 +7,7 @@ use engine::event::TopicPartition;
 use engine::snapshot::{PartitionSnapshot, PositionSnapshot, ProducerSnapshot, TopicSnapshot};
 use engine::transaction::MarkerKind;
 use flow::client_topics::writes;
+use ordering::Order;
 use viewkit::logs::Log;
 use viewkit::{Find, Input, Run, names};
 
@@ -119,7 +120,7 @@ impl<'a> Model<'a> {
         };
         let mut flow = flow::Model::new(input, shared, &topics)?;
         flow.producers.retain(|one| run.last.producer(one.name).is_some_and(|last| is_shown(run.last, focus, last)));
-
+        flow.producers.order_by_key(|one| run.last.producer(one.name).and_then(id_of).is_none());
         flow.spans.retain(|span| matches!(span.kind, analysis::spans::Kind::Harmed(_)));
 
         let near = excerpt::near(run);

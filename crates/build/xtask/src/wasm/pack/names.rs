@@ -21,9 +21,9 @@ const FLOW_VIEWS: [&str; 3] = ["transaction", "pipeline", "consumer"];
 /// The pack for a module of this size that these parts use.
 pub fn pack_of(users: &BTreeSet<&str>, bytes: u64) -> String {
     if users.contains("topic") && FLOW_VIEWS.iter().any(|view| users.contains(view)) {
-        // These views take what `topic` shares with others as it is, and the rest in one pack.
+        // These views take nothing that `topic` shares only with other views.
         let name = pack_of(&(users - &BTreeSet::from(FLOW_VIEWS)), bytes);
-        return if name == "topic" { "flow".to_owned() } else { name };
+        return if ["topic", "topic-shared"].contains(&name.as_str()) { name.replace("topic", "flow") } else { name };
     }
     let name = pack_name(users, bytes);
     let name = spare_largest_pages(&name, users);
@@ -269,7 +269,7 @@ mod tests {
     fn the_views_of_one_arrangement_share_one_pack() {
         let pack = |users: &'static str| pack_of(&users.split(' ').collect(), 1_000);
         assert_eq!(["overview topic transaction", "consumer pipeline topic"].map(pack), ["flow"; 2]);
-        assert_eq!(["sequence topic transaction", "group transaction"].map(pack), ["topic-shared", "simulator"]);
+        assert_eq!(["sequence topic transaction", "group transaction"].map(pack), ["flow-shared", "simulator"]);
         assert_eq!(["overview topic", "simulator topic transaction"].map(pack), ["topic", "simulator"]);
     }
 
