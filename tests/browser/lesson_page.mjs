@@ -107,6 +107,9 @@ export function pictureFlaws(page) {
         if (width > 1 && height > 1) flaws.push(`"${one.words}" overlaps "${other.words}"`);
       }
     });
+    for (const part of svg.querySelectorAll('[class*="fill-"]')) {
+      if (getComputedStyle(part).fill === "none") flaws.push(`the page has no rule for ${part.getAttribute("class")}`);
+    }
     for (const { dataset } of document.querySelectorAll(".step [data-show]")) {
       const named = [...svg.querySelectorAll("[data-names]")].filter((item) => item.dataset.names.split(" ").includes(dataset.show));
       if (!named.some((item) => isInside(item.getBoundingClientRect()))) flaws.push(`${dataset.show} is not in the picture`);

@@ -110,8 +110,8 @@ fn each_example_ends_on_what_became_of_the_repeated_invoices() {
         page.player.seek_progress(1.0);
         let picture = page.picture(SIZES[1]);
         assert_eq!(page.player.value("outcome.headline").as_deref(), Some(headline));
-        let is_marked = |item: &picture::Item| item.record.is_some() && item.tone_as(mark).is_some();
-        assert!(picture.items.iter().any(is_marked), "{id}");
+        let mut records = picture.items.iter().filter(|item| item.record.is_some());
+        assert!(records.any(|item| item.tone_as(mark).is_some()), "{id}");
     }
 }
 

@@ -33,7 +33,9 @@ fn tones() -> impl Iterator<Item = Tone> {
 }
 
 fn shades(tone: Tone) -> impl Iterator<Item = Color> {
-    let of_tiles: &[Shade] = if matches!(tone, Tone::Series(_) | Tone::Dim) { &Shade::OF_TILES } else { &[] };
+    // Besides keys, a tile can show no key, a followed record without a key, or the coordinator's decision to commit.
+    let has_tiles = matches!(tone, Tone::Series(_) | Tone::Dim | Tone::Accent | Tone::Good);
+    let of_tiles: &[Shade] = if has_tiles { &Shade::OF_TILES } else { &[] };
     SHADES.iter().chain(of_tiles).map(move |shade| tone.shade(*shade))
 }
 
