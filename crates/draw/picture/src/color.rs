@@ -77,7 +77,7 @@ pub enum Shade {
 }
 
 impl Shade {
-    /// The shades of a record's tile, which only the colors of keys and [`Tone::Dim`] are drawn in.
+    /// The shades of a record's tile, which a page has only for the tones that tiles are drawn in.
     pub const OF_TILES: [Shade; 6] =
         [Shade::Face, Shade::Edge, Shade::OnFace, Shade::Glyph, Shade::Pale, Shade::OnPale];
 }

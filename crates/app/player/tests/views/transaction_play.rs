@@ -250,3 +250,9 @@ fn commit_and_abort_stay_while_transactions_are_off_with_any_layers() {
         assert!(picture.controls.iter().any(|control| control.id.ends_with("/commit")), "{shows_details}");
     }
 }
+
+#[test]
+fn a_move_can_name_the_only_topic_of_a_producer() {
+    let text = include_str!("../../../../../tests/released/ba7065d/files/moves-transaction.lesson.toml");
+    assert_eq!(player::check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems, []);
+}

@@ -123,6 +123,9 @@ pub fn of_producer(
         let name = Press::of(Verb::Send).with(topic);
         if outputs.len() > 1 {
             menu.push(Segment::new(send_label(topic), action.clone()).named(name.clone()));
+        } else if let Some(entry) = menu.iter_mut().find(|entry| entry.action == action) {
+            // A lesson can name the topic in its move, even if the button has no room for that.
+            *entry = entry.clone().named(name.clone());
         }
         buttons.push(button(&format!("send:{topic}"), name, &send_label(topic), action));
     }
