@@ -23,28 +23,37 @@ pub enum State {
     Absent,
 }
 
-/// Draws an avatar. One that waits leaves room for its [`ring`].
-pub fn avatar(face: &Face, center: Point, radius: f32, state: State, is_waiting: bool) -> Vec<Part> {
-    let core = if is_waiting { radius * 0.8 } else { radius };
+/// Draws an avatar. One that waits has a [`ring`], with the share of its wait that remains.
+pub fn avatar(face: &Face, center: Point, radius: f32, state: State, wait: Option<f32>) -> Vec<Part> {
+    let core = if wait.is_some() { radius * 0.8 } else { radius };
     let disc = Part::circle(center, core);
     let broken = |disc: Part| disc.fill(Tone::Bad.shade(Shade::Wash)).stroke(Tone::Bad, 1.5).dash(Dash::Dashed);
-    let (disc, ink, sign) = match state {
-        State::Running => (disc.fill(Tone::Ink), Tone::Panel, None),
-        State::New => (disc.fill(Tone::Accent), Tone::Panel, None),
-        State::Paused => (disc.fill(Tone::Lane.shade(Shade::Tint)), Tone::Dim, Some((Icon::Pause, Tone::Dim))),
-        State::Crashed => (broken(disc), Tone::Dim, Some((Icon::Bolt, Tone::Bad))),
-        State::Fenced => (broken(disc), Tone::Dim, Some((Icon::Ban, Tone::Bad))),
-        State::Absent => (disc.stroke(Tone::Wire, 1.5).dash(Dash::Dashed), Tone::Dim, None),
+    let (disc, ink) = match state {
+        State::Running => (disc.fill(Tone::Ink), Tone::Panel),
+        State::New => (disc.fill(Tone::Accent), Tone::Panel),
+        State::Paused => (disc.fill(Tone::Lane.shade(Shade::Tint)), Tone::Dim),
+        State::Crashed | State::Fenced => (broken(disc), Tone::Dim),
+        State::Absent => (disc.stroke(Tone::Wire, 1.5).dash(Dash::Dashed), Tone::Dim),
     };
     let mut parts = vec![disc, face.part(center, core * 1.08, ink)];
-    if let Some((icon, tone)) = sign {
-        let size = (radius * 0.42).max(6.5);
-        let at = center.offset(radius - size, size - radius).offset(2.0, -2.0);
-        parts.push(Part::circle(at, size).fill(tone).stroke(Tone::Panel, 1.5));
-        let sign = Part::icon(icon, at, size * 1.15, Tone::Panel);
-        parts.push(if icon == Icon::Bolt { sign.fill(Tone::Panel) } else { sign.stroke(Tone::Panel, 2.8) });
-    }
+    parts.extend(wait.into_iter().flat_map(|left| ring(center, radius, left)));
+    parts.extend(sign(center, radius, state));
     parts
+}
+
+/// The small disc on an avatar's corner that says why it has stopped.
+fn sign(center: Point, radius: f32, state: State) -> Vec<Part> {
+    let (icon, tone) = match state {
+        State::Paused => (Icon::Pause, Tone::Dim),
+        State::Crashed => (Icon::Bolt, Tone::Bad),
+        State::Fenced => (Icon::Ban, Tone::Bad),
+        State::Running | State::New | State::Absent => return Vec::new(),
+    };
+    let size = (radius * 0.42).max(6.5);
+    let at = center.offset(radius - size, size - radius).offset(2.0, -2.0);
+    let mark = Part::icon(icon, at, size * 1.15, Tone::Panel);
+    let mark = if icon == Icon::Bolt { mark.fill(Tone::Panel) } else { mark.stroke(Tone::Panel, 2.8) };
+    vec![Part::circle(at, size).fill(tone).stroke(Tone::Panel, 1.5), mark]
 }
 
 /// A ring that empties as a wait passes. `left` is the share of the time that remains.

@@ -5,6 +5,8 @@ use picture::{Area, Color, Dash, Font, Icon, Outline, Part, Tone};
 pub const HEIGHT: f32 = 26.0;
 /// The height of a tag in a low row.
 pub const LOW: f32 = 18.0;
+/// The height of a tag in a picture that is about the partitions themselves.
+pub const LARGE: f32 = 34.0;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum State {
@@ -18,9 +20,18 @@ pub enum State {
     Harmed,
     /// It has just moved, or is selected.
     Moved,
+    /// The place that it has just left.
+    Left,
+    /// The place where it is due, or where another run has it.
+    Outline,
 }
 
 impl State {
+    /// Whether it only marks a place, and the partition is elsewhere.
+    pub fn is_ghost(self) -> bool {
+        matches!(self, State::Left | State::Outline)
+    }
+
     /// Whether something has just happened to the partition.
     pub fn is_changing(self) -> bool {
         matches!(self, State::Unowned | State::Harmed | State::Moved)
@@ -28,7 +39,11 @@ impl State {
 }
 
 fn font(height: f32) -> Font {
-    if height < HEIGHT { Font::SMALL_BOLD } else { Font::BODY_BOLD }
+    match height {
+        LARGE.. => Font::bold(15.0),
+        HEIGHT.. => Font::BODY_BOLD,
+        _ => Font::SMALL_BOLD,
+    }
 }
 
 /// The width of a tag of this height. It is the same for all numbers with as many digits.
@@ -37,15 +52,21 @@ pub fn width(name: &str, height: f32) -> f32 {
     (font(height).width(&evened) + height * 0.66).ceil()
 }
 
+/// A partition's name where its topic is known, such as "P0".
+pub fn short_name(number: u32) -> String {
+    format!("P{number}")
+}
+
 /// Draws a tag. A leader's crown stands above it, unless it is low.
 pub fn parts(area: Area, name: &str, state: State) -> Vec<Part> {
     let post = Part::outline(area, Outline::Signpost);
     let (post, ink) = match state {
         State::Plain => (post.fill(Tone::Panel).stroke(Tone::Ink, 1.5), Tone::Ink),
         State::Leader => (post.fill(Tone::Ink), Tone::Panel),
-        State::Follower => (post.stroke(Color::from(Tone::Wire), 1.5), Tone::Dim),
+        State::Follower | State::Outline => (post.fill(Tone::Panel).stroke(Tone::Wire, 1.5), Tone::Dim),
+        State::Left => (post.fill(Color::LANE), Tone::Dim),
         State::Unowned => (post.fill(Tone::Panel).stroke(Tone::Faint, 1.5).dash(Dash::Dashed), Tone::Dim),
-        State::Harmed => (post.stroke(Tone::Bad, 1.5).dash(Dash::Dashed), Tone::Bad),
+        State::Harmed => (post.fill(Tone::Panel).stroke(Tone::Bad, 1.5).dash(Dash::Dashed), Tone::Bad),
         State::Moved => (post.fill(Tone::Accent), Tone::Panel),
     };
     let middle = area.center().offset(-area.height * 0.1, 0.0);

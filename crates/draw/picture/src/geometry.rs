@@ -95,6 +95,11 @@ impl Area {
         Area::new(center.x - width / 2.0, center.y - height / 2.0, width, height)
     }
 
+    /// Its width and its height.
+    pub fn size(self) -> Size {
+        Size::new(self.width, self.height)
+    }
+
     /// The x of the right edge.
     pub fn right(self) -> f32 {
         self.x + self.width

@@ -113,6 +113,14 @@ impl Picture {
         self.items.insert(place, Rc::new(item));
     }
 
+    /// Adds the items and the controls of another picture, whose top left corner goes to `corner`.
+    pub fn insert(&mut self, other: Picture, corner: Point) {
+        for item in other.items {
+            self.add(Rc::unwrap_or_clone(item).moved(corner.x, corner.y));
+        }
+        self.controls.extend(other.controls.into_iter().map(|control| control.moved(corner.x, corner.y)));
+    }
+
     /// Adds a line to the legend.
     pub fn explain(&mut self, swatch: Swatch, tone: Tone, label: impl Into<String>) {
         self.legend.push(LegendEntry { swatch, tone, label: label.into() });

@@ -1,16 +1,18 @@
 //! Draws a plan.
 
 mod brokers;
-mod clients;
+pub(crate) mod clients;
 mod marks;
 mod notes;
 mod records;
+pub(crate) mod tags;
 mod topics;
 mod wires;
 
 use picture::{Area, Picture};
 
-use crate::{PlacedLane, Plan};
+use crate::plan::crowd;
+use crate::{PlacedLane, Plan, World};
 pub use clients::draw_wait;
 pub use records::{Content, Entry, Origin};
 
@@ -23,9 +25,9 @@ impl Plan<'_> {
             .crowds
             .iter()
             .partition(|crowd| crowd.area.right() <= first_frame.x || crowd.area.bottom() <= first_frame.y);
-        before.into_iter().for_each(|crowd| clients::draw(picture, self, crowd));
+        before.into_iter().for_each(|crowd| clients::draw(picture, self.world, crowd));
         topics::draw(picture, self);
-        after.into_iter().for_each(|crowd| clients::draw(picture, self, crowd));
+        after.into_iter().for_each(|crowd| clients::draw(picture, self.world, crowd));
         brokers::draw(picture, self);
         wires::draw(picture, self);
     }
@@ -38,5 +40,19 @@ impl Plan<'_> {
         }
         marks::draw(picture, self);
         self.clients().for_each(|placed| records::draw_traffic(picture, self, placed));
+    }
+}
+
+impl World {
+    /// The height that only the clients need side by side.
+    pub fn clients_height(&self, width: f32) -> f32 {
+        crowd::strip(self, width, f32::MAX).area.height
+    }
+
+    /// Draws only the clients, side by side in the middle of an area.
+    pub fn draw_clients(&self, picture: &mut Picture, area: Area) {
+        let mut strip = crowd::strip(self, area.width, area.height);
+        strip.shift(area.x, area.y + ((area.height - strip.area.height) / 2.0).max(0.0));
+        clients::draw(picture, self, &strip);
     }
 }

@@ -40,6 +40,8 @@ pub struct Plan<'a> {
     pub(crate) brokers: Option<Area>,
     /// The room for [`World::footer`], if it could be spared.
     pub footer: Option<Area>,
+    /// Whether no lane and no client had to be folded.
+    pub is_whole: bool,
 }
 
 impl<'a> Plan<'a> {

@@ -222,6 +222,10 @@ pub struct Group {
     pub needs_copies: bool,
     /// A status that has to be readable in one line.
     pub widest_status: String,
+    /// The picture is about it, so it takes more room.
+    pub is_subject: bool,
+    /// The width on the right of its members that the view draws in itself, if they stand in a column.
+    pub gutter: f32,
 }
 
 #[derive(Clone, Debug)]
@@ -295,8 +299,19 @@ pub struct Tag {
     /// Its names, the longest first.
     pub wordings: Vec<String>,
     pub state: tag::State,
-    /// The id of the tag that is to move here.
+    /// The id of the tag from which an arrow leads here.
     pub source: Option<String>,
+    /// Its place in an [`crate::Assignment`], which can also show a note below it.
+    pub key: LaneKey,
+    pub note: Option<Status>,
+    /// The note that says where it has come from, if its source is not drawn.
+    pub origin: Option<Status>,
+}
+
+impl Tag {
+    pub fn new(item: Item, wordings: Vec<String>, state: tag::State) -> Tag {
+        Tag { item, wordings, state, source: None, key: (0, 0), note: None, origin: None }
+    }
 }
 
 /// A lane, by the place of its topic among those in view and its number.

@@ -71,7 +71,7 @@ pub static VIEWS: [View; 15] = [
         "",
         HEADLINE,
     ),
-    view("timeline", "future counts heartbeats", "counts", HEADLINE),
+    view("timeline", "future counts heartbeats", "", HEADLINE),
     view("sequence", "times waits sequence-numbers followers setup heartbeats", "times waits sequence-numbers", &[]),
     view(
         "replication",

@@ -5,6 +5,7 @@
 
 use boardlab::Placement;
 use moves::board::BoardKind;
+use parts::tag;
 use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, text};
 use viewkit::{Font, font_size};
 
@@ -12,7 +13,7 @@ use crate::model::Model;
 use crate::words;
 
 const GAP: f32 = 3.0;
-const TILE_WIDTH_MAX: f32 = 40.0;
+const TILE_WIDTH_MAX: f32 = 46.0;
 
 /// Returns the height of the table that compares the answers. On a wide screen, this space is always reserved.
 pub fn height(model: &Model<'_>) -> f32 {
@@ -61,7 +62,7 @@ fn row(item: Item, model: &Model<'_>, (title, placement): (&str, &Placement), ar
     item.with_all(map(model, placement, &bins, rest)).label(format!("{title}: {scores}. {}", contents.join(" ")))
 }
 
-/// Draws the name of each consumer or broker, followed by its partitions. Moved partitions have a dark outline.
+/// Draws the name of each consumer or broker, followed by its partitions. Moved partitions stand out.
 fn map(model: &Model<'_>, placement: &Placement, bins: &[Option<usize>], mut area: Area) -> Vec<Part> {
     // Measure the names first, because the tiles share the width that remains.
     let size = font_size::SMALL;
@@ -83,20 +84,21 @@ fn map(model: &Model<'_>, placement: &Placement, bins: &[Option<usize>], mut are
     let mut moved = 0;
     for &bin in bins {
         let at = take(name_width(bin)).at(1.0, 0.5).offset(-GAP, 0.0);
-        parts.push(Font::bold(size).text(at, name(bin)).tone(model.bin_tone(bin)).end().into());
+        parts.push(Font::bold(size).text(at, name(bin)).end().into());
         for tile in model.puzzle.tiles_in(placement, bin) {
             let slot = take(pitch).inset(1.0, 0.0);
-            let body = Part::rect(slot, 5.0).fill(model.tile_tone(tile).shade(Shade::Soft));
             let is_moved = model.shows_owners() && boardlab::is_moved(&model.puzzle, tile, bin);
             moved += usize::from(is_moved);
-            parts.push(if is_moved { body.stroke(Tone::Ink, 1.5) } else { body });
+            let area = Area::around(slot.center(), slot.width, slot.height.min(tag::LOW));
             let wordings = [words::abbreviation(model, tile), tile.partition.to_string()];
-            parts.push(Font::sans(size).centered(slot, &wordings).into());
+            let name = Font::SMALL_BOLD.choose(&wordings, area.width - area.height * 0.4);
+            parts.extend(tag::parts(area, &name, if is_moved { tag::State::Moved } else { tag::State::Plain }));
         }
     }
 
-    // The outlines are explained in the room that is left.
-    let key = Font::sans(size).text(area.at(0.0, 0.5).offset(padding, 0.0), format!("{moved} moved (outlined)")).dim();
+    // The moves are counted in the room that is left.
+    let key =
+        Font::sans(size).text(area.at(0.0, 0.5).offset(padding, 0.0), format!("{moved} moved")).tone(Tone::Accent);
     if moved > 0 && key.width() + padding <= area.width {
         parts.push(key.into());
     }

@@ -4,15 +4,21 @@
 
 use moves::actions::Verb;
 use moves::board::BoardKind;
+use parts::frame::{self, Frame};
+use parts::{Face, client};
 use picture::{
-    Action, Area, BoardMove, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Item, Part, Picture, Shade, Text,
-    Tone, ViewChange,
+    Action, Area, BoardMove, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Item, Part, Picture, Shade, Tone,
+    ViewChange,
 };
+use picture::{Color, Icon};
 use viewkit::{Font, Press, font_size};
 
 use crate::layout::{Cell, Layout, TARGET, TWO_LINES};
 use crate::model::Model;
 use crate::words;
+
+/// A narrower label has no room for an avatar or an icon.
+const SIGN_FROM: f32 = 110.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     layout.cells.iter().for_each(|cell| picture.add(bin(model, cell)));
@@ -21,17 +27,20 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 fn bin(model: &Model<'_>, cell: &Cell) -> Item {
     let id = model.bin_id(cell.bin);
-    let tone = model.bin_tone(cell.bin);
+    let tone = if model.is_down(cell.bin) { Tone::Bad } else { Tone::Ink };
 
     // Outline the bins that accept the held tile, and emphasize the one under the pointer.
     let click = model.put_held(cell.bin);
     let is_open = matches!(click, Some(Action::View(ViewChange::Board(_))));
-    let body = Part::rect(cell.area, 10.0).fill(tone.shade(Shade::Wash));
+    let state = if model.is_down(cell.bin) { frame::State::Down } else { frame::State::Plain };
+    let body = Frame { state, ..Frame::default() }.outline(cell.area);
     let body = match model.pointer() {
-        Some(at) if is_open && cell.area.contains(at) => body.fill(tone.shade(Shade::Tint)).stroke(Tone::Accent, 3.0),
+        Some(at) if is_open && cell.area.contains(at) => {
+            body.fill(Tone::Accent.shade(Shade::Wash)).stroke(Tone::Accent, 3.0)
+        }
         _ if is_open => body.stroke(Tone::Accent, 2.0).dash(Dash::Dashed),
-        _ if cell.bin.is_none() => body.fill(Tone::Panel).stroke(Tone::Faint, 1.0).dash(Dash::Dashed),
-        _ => body.stroke(tone.shade(Shade::Soft), 1.0),
+        _ if cell.bin.is_none() => Part { stroke: None, ..body.fill(Color::LANE) },
+        _ => body,
     };
 
     // Lesson text can refer to the bin by its own name or by its rack.
@@ -49,17 +58,33 @@ fn bin(model: &Model<'_>, cell: &Cell) -> Item {
     Item { click, ..item.label(spoken.join(" ")) }
 }
 
-fn label(model: &Model<'_>, cell: &Cell) -> Vec<Text> {
+/// A consumer's avatar or a broker's icon if there is room, the title, and a subtitle.
+fn label(model: &Model<'_>, cell: &Cell) -> Vec<Part> {
     let (indent, size) = if model.is_narrow { (7.0, font_size::BODY) } else { (12.0, font_size::HEADING) };
-    let at = cell.label.at(0.0, 0.5).offset(indent, 0.0);
-    let room = cell.label.width - indent;
-    let title = Font::bold(size).choose(&model.titles(cell.bin), room);
-    let title = |at| Font::bold(size).text(at, &title).tone(model.bin_tone(cell.bin));
-    let details = details(model, cell.bin);
-    if details.is_empty() || cell.label.height < TWO_LINES || room < TARGET {
-        return vec![title(at)];
+    let mut line = cell.label.split_left(indent, 0.0).1;
+    let titles = model.titles(cell.bin);
+    let mut parts = Vec::new();
+    if cell.bin.is_some() && line.width >= SIGN_FROM {
+        let sign;
+        (sign, line) = line.split_left(28.0, 6.0);
+        let face = Face::of_all([titles[1].as_str()]).remove(0);
+        match model.kind {
+            BoardKind::Replicas => parts.push(Part::icon(Icon::Server, sign.center(), 17.0, Tone::Dim)),
+            _ => parts.extend(client::avatar(&face, sign.center(), 14.0, client::State::Running, None)),
+        }
     }
-    vec![title(at.offset(0.0, -size / 2.0)), Font::SMALL.fit(at.offset(0.0, 10.0), &details, room).dim()]
+
+    let at = line.at(0.0, 0.5);
+    let tone = if model.is_down(cell.bin) { Tone::Bad } else { Tone::Ink };
+    let title = |at| Part::from(Font::bold(size).fit(at, &titles, line.width).tone(tone));
+    let details = details(model, cell.bin);
+    if details.is_empty() || cell.label.height < TWO_LINES || line.width < TARGET {
+        parts.push(title(at));
+    } else {
+        let subtitle = Font::SMALL.fit(at.offset(0.0, 10.0), &details, line.width).dim();
+        parts.extend([title(at.offset(0.0, -size / 2.0)), subtitle.into()]);
+    }
+    parts
 }
 
 /// Returns alternative subtitles for a consumer's or broker's box, longest first.

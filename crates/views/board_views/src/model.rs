@@ -4,12 +4,8 @@
 
 use boardlab::{Puzzle, TRAY, Tile};
 use moves::board::{BoardKind, Score};
-use picture::{Action, BoardMove, Point, Tone, ViewChange, point};
-use viewkit::names::ConsumerTones;
+use picture::{Action, BoardMove, Point, ViewChange, point};
 use viewkit::{BoardState, Input, Subject};
-
-/// Colors that are easy to distinguish. Red is reserved for failures.
-const SERIES: [u8; 6] = [6, 3, 5, 1, 8, 2];
 
 pub struct Model<'a> {
     pub puzzle: Puzzle,
@@ -21,7 +17,6 @@ pub struct Model<'a> {
     /// The tile that the learner has picked up.
     pub held: Option<usize>,
     pub is_narrow: bool,
-    tones: ConsumerTones<'a>,
 }
 
 pub fn tile_id(tile: &Tile) -> String {
@@ -42,7 +37,7 @@ impl<'a> Model<'a> {
             placement: puzzle.placement(&state.placed),
             held: puzzle.tiles.iter().position(|tile| subject.selection == Some(tile_id(tile))),
             is_narrow: input.size.is_narrow(),
-            tones: input.consumer_tones(),
+
             puzzle,
         })
     }
@@ -87,24 +82,6 @@ impl<'a> Model<'a> {
                 Some(label) => [label.clone(), name.to_owned()],
                 None => [format!("Consumer {name}"), name.to_owned()],
             },
-        }
-    }
-
-    pub fn bin_tone(&self, bin: Option<usize>) -> Tone {
-        match bin {
-            _ if self.is_down(bin) => Tone::Bad,
-            Some(bin) if self.kind != BoardKind::Replicas => self.tones.of(&self.puzzle.bins[bin].name),
-            _ => Tone::Dim,
-        }
-    }
-
-    /// Returns a tile's color, based on its partition, topic or previous owner. A moved tile keeps its color.
-    pub fn tile_tone(&self, tile: &Tile) -> Tone {
-        match self.kind {
-            BoardKind::Replicas => Tone::Series(SERIES[tile.partition as usize % SERIES.len()]),
-            _ if self.puzzle.topics.len() > 1 => Tone::Series(SERIES[tile.topic % SERIES.len()]),
-            _ if self.shows_owners() => self.bin_tone(tile.home),
-            _ => self.bin_tone(None),
         }
     }
 

@@ -4,14 +4,16 @@
 
 use boardlab::Tile;
 use moves::board::BoardKind;
-use picture::{
-    Action, Area, Dash, DropZone, Icon, Item, Part, Picture, Segment, Shade, Size, Tone, ViewChange, point, text,
-};
-use viewkit::{Font, Press, font_size};
+use parts::tag::{self, State};
+use picture::{Action, Area, DropZone, Item, Part, Picture, Segment, Size, Tone, ViewChange, point};
+use viewkit::{Font, Press};
 
 use crate::layout::{Cell, Layout, TWO_LINES};
 use crate::model::{Model, tile_id};
 use crate::words;
+
+/// The height of the note below a tag.
+const NOTE: f32 = 16.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let mut held = None;
@@ -54,29 +56,23 @@ fn drop_zone(model: &Model<'_>, index: usize, cell: &Cell) -> DropZone {
 }
 
 fn vacancy(model: &Model<'_>, tile: &Tile, area: Area) -> Item {
-    let outline = Part::rect(area, 8.0).stroke(model.tile_tone(tile).shade(Shade::Strong), 1.0).dash(Dash::Dashed);
-    let name = text(area.center(), format!("P{}", tile.partition)).dim().middle();
-    Item::new(format!("vacancy:{}", tile.name)).with(outline).with(name).cause()
+    let name = tag::short_name(tile.partition);
+    let place = tag_area(area, has_notes(model));
+    Item::new(format!("vacancy:{}", tile.name)).with_all(tag::parts(place, &name, State::Left)).cause()
+}
+
+/// The tag takes the top of its slot if there may be a note below it. The whole slot takes a tap.
+fn tag_area(slot: Area, has_note: bool) -> Area {
+    let has_note = has_note && slot.height >= TWO_LINES;
+    let room = slot.split_bottom(if has_note { NOTE } else { 0.0 }, 0.0).1;
+    Area::around(room.center(), room.width, room.height.min(room.width * 0.7))
 }
 
 fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
     let tile = &model.puzzle.tiles[index];
     let bin = model.placement[index];
     let is_held = model.held == Some(index);
-    let tone = model.tile_tone(tile);
     let topic = &model.puzzle.topics[tile.topic];
-
-    // The outline shows whether the tile is held, is in a failed rack or has moved.
-    let body = Part::rect(area, 8.0).fill(tone.shade(Shade::Soft));
-    let body = if is_held {
-        body.stroke(Tone::Accent, 3.0)
-    } else if model.is_down(bin) {
-        body.fill(Tone::Panel).stroke(Tone::Bad, 1.5).dash(Dash::Dashed)
-    } else if model.shows_owners() && boardlab::is_moved(&model.puzzle, tile, bin) {
-        body.stroke(Tone::Ink, 2.0)
-    } else {
-        body.stroke(tone.shade(Shade::Strong), 1.0)
-    };
 
     // Screen readers announce the tile, its bin and its note, unless the note only repeats the topic's name.
     let mut spoken = vec![words::tile(model, tile), model.titles(bin)[0].clone()];
@@ -85,10 +81,10 @@ fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
 
     // Lesson text can refer to the tile by its partition or its topic.
     let item = Item::new(tile_id(tile))
-        .with(body)
+        .with(Part::rect(area, 8.0))
         .with_all(face(model, index, area))
-        .named(format!("partition:{topic}-{}", tile.partition), tone)
-        .named(format!("topic:{topic}"), tone)
+        .named(format!("partition:{topic}-{}", tile.partition), Tone::Ink)
+        .named(format!("topic:{topic}"), Tone::Ink)
         .label(spoken.join(", "))
         .inside(model.bin_id(bin))
         .tilted(if is_held { 6.0 } else { 0.0 })
@@ -103,24 +99,28 @@ fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
     item.named("tile", Tone::Ink).on_click(put.unwrap_or_else(|| Action::View(ViewChange::Select(tile_id(tile)))))
 }
 
+/// The tag stands out if it is held or has moved, and is dashed without an owner or in a failed rack.
 fn face(model: &Model<'_>, index: usize, area: Area) -> Vec<Part> {
     let tile = &model.puzzle.tiles[index];
-    let center = area.center();
+    let bin = model.placement[index];
+    let has_moved = bin.is_some() && model.shows_owners() && boardlab::is_moved(&model.puzzle, tile, bin);
+    let state = match bin {
+        _ if model.held == Some(index) => State::Moved,
+        _ if model.is_down(bin) => State::Harmed,
+        _ if tile.is_leader => State::Leader,
+        _ if has_moved => State::Moved,
+        None => State::Unowned,
+        Some(_) => State::Plain,
+    };
+    let place = tag_area(area, has_notes(model));
     if area.height < TWO_LINES {
-        return vec![text(center, words::abbreviation(model, tile)).bold().middle().into()];
+        return tag::parts(place, &words::abbreviation(model, tile), state);
     }
-    let size = (area.height * 0.3).round().max(font_size::LARGE);
-    let name = |at| Part::from(Font::bold(size).text(at, format!("P{}", tile.partition)).middle());
-    let upper = center.offset(0.0, -8.0);
-    let lower = center.offset(0.0, size * 0.6 + 0.5);
-    let note = note(model, index);
-    if tile.is_leader {
-        vec![name(upper), Part::icon(Icon::Crown, lower, 14.0, Tone::Ink)]
-    } else if note.is_empty() {
-        vec![name(center)]
-    } else {
-        vec![name(upper), Font::SMALL.fit(lower, &note, area.width - 1.0).middle().into()]
-    }
+    let mut parts = tag::parts(place, &tag::short_name(tile.partition), state);
+    let line = Area { y: place.bottom() + 1.0, height: NOTE, ..area };
+    parts
+        .extend(area.holds(line.inset(0.0, 1.0)).then(|| Font::SMALL.centered(line, &note(model, index)).dim().into()));
+    parts
 }
 
 /// Returns alternative texts for a tile's second line, longest first.
@@ -138,4 +138,10 @@ fn note(model: &Model<'_>, index: usize) -> Vec<String> {
     } else {
         Vec::new()
     }
+}
+
+/// Whether any tile may have a note.
+fn has_notes(model: &Model<'_>) -> bool {
+    let shows_owners = model.shows_owners() && model.kind != BoardKind::Replicas;
+    model.puzzle.topics.len() > 1 || model.shows_load() || shows_owners
 }

@@ -13,12 +13,12 @@ use viewkit::logs::Log;
 use viewkit::terms::Term;
 use world::{Bracket, Lane, Limit, Mark};
 
+use crate::backlog;
 use crate::layers::Layers;
 use crate::model::Model;
 use crate::records::is_unreplicated;
 use crate::spans::{self, Marking, is_in};
 use crate::tags::Tenures;
-use crate::{backlog, words};
 
 /// The most groups and lone consumers that have bookmarks in one lane.
 const READERS_MAX: usize = 8;
@@ -72,7 +72,7 @@ fn add_share(model: &Model<'_>, lane: &mut Lane, log: &Log<'_>, reader: usize, s
     let item = Item::new(format!("position:{}:{reader}", log.name)).named(format!("position:{group}"), Tone::Ink);
     let item = item.label(tr!("{consumer} is at offset {offset}", consumer = group));
     let bookmark = Bookmark {
-        face: if words::is_generated(group) { Face::default() } else { Face::of_all([group]).remove(0) },
+        face: if viewkit::groups::is_generated(group) { Face::default() } else { Face::of_all([group]).remove(0) },
         is_hollow: false,
         tone: Tone::Ink,
     };

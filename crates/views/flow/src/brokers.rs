@@ -126,7 +126,7 @@ fn describe(input: &Input<'_>, layers: Layers, topics: &[Topic<'_>], broker: &Br
             state,
         },
         rack: broker.rack.as_deref().map(rack),
-        wait: waits::of_broker(input, broker).map(|wait| waits::countdown(input, &wait)),
+        wait: waits::of_broker(input, broker).map(|wait| wait.described(input)),
         tags,
         // Translators: The number of partitions that a broker leads. There is little room.
         summary: Vec::from_iter((led > 0).then(|| tr!("leads {partitions}", partitions = led))),
@@ -164,7 +164,7 @@ fn replicas(input: &Input<'_>, layers: Layers, topics: &[Topic<'_>], broker: u32
             let partition = &name;
             item = item.label(if is_leader { tr!("Leader of {partition}") } else { tr!("Follower of {partition}") });
         }
-        tags.push(Tag { item, wordings: vec![name], state, source: None });
+        tags.push(Tag::new(item, vec![name], state));
     }
     (tags, led.len(), followed.len())
 }

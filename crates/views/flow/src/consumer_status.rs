@@ -20,18 +20,7 @@ use crate::spans::Marking;
 const COMPARED_MAX: usize = 8;
 
 pub fn state(model: &Model<'_>, consumer: &ConsumerSnapshot) -> State {
-    if model.conceals(ItemId::consumer(&consumer.name)) || model.run.is_resting(consumer) {
-        return State::Running;
-    }
-    match consumer.state {
-        ConsumerState::Crashed => State::Crashed,
-        ConsumerState::Frozen | ConsumerState::NotPolling => State::Paused,
-        ConsumerState::Failed | ConsumerState::TimedOut => State::Fenced,
-        ConsumerState::Closed | ConsumerState::NotStarted => State::Absent,
-        _ if model.run.audit.refusal_of(&consumer.name).is_some() => State::Fenced,
-        _ if consumer.is_paused => State::Paused,
-        _ => State::Running,
-    }
+    if model.conceals(ItemId::consumer(&consumer.name)) { State::Running } else { status::look(&model.input, consumer) }
 }
 
 /// The line under a consumer's name. The first that applies wins, and one that simply keeps up has none.

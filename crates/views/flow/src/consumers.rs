@@ -3,18 +3,17 @@
 use analysis::spans::{Kind, Span};
 use audit::Harm;
 use engine::NodeId;
-use engine::group::GroupState;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, Fate, ReadRecord};
 use messages::tr;
 use moves::actions::{self, Verb};
 use ordering::Order;
-use parts::Status;
 use parts::client::State;
-use parts::frame::{self, Frame};
+use parts::frame::Frame;
 use parts::record;
 use parts::wire::Look;
 use picture::{ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Tone};
 use viewkit::buttons::{are_limited, is_listed};
+use viewkit::groups;
 use viewkit::logs::{self, Log, RecordIds};
 use viewkit::path::place_of;
 use viewkit::terms::Term;
@@ -26,7 +25,7 @@ use crate::client_topics::assigned;
 use crate::clients::starting_later;
 use crate::model::Model;
 use crate::tags::Tenures;
-use crate::{backlog, consumer_status, links, producer_status, producers, records, waits, words};
+use crate::{backlog, consumer_status, links, producer_status, producers, records, words};
 
 /// The most consumers in one picture.
 const CONSUMERS_MAX: usize = 16;
@@ -86,7 +85,7 @@ pub fn groups(
             client.status = trouble;
         }
         if client.wait.is_none() {
-            producer.wait.iter().for_each(|wait| waits::attach(&model.input, wait, client));
+            producer.wait.iter().for_each(|wait| wait.attach(&model.input, client));
         }
         producers::add_traffic(model, producer, client, topics, ids);
     }
@@ -111,7 +110,7 @@ fn group(model: &Model<'_>, tenures: &Tenures<'_>, reader: usize) -> Group {
     // A group with one member needs no frame, unless it has a name of its own.
     let members = Vec::from_iter(model.consumers.iter().filter(|consumer| consumer.reader == reader));
     let label = members.first().map_or(name, |first| model.input.subject.label(first.name));
-    let is_named = !words::is_generated(name) && members.iter().all(|member| member.name != name) && label != name;
+    let is_named = !groups::is_generated(name) && members.iter().all(|member| member.name != name) && label != name;
     let has_frame =
         own.is_group && (members.len() > 1 || addition.is_some() || (is_named && model.knows(Term::Consumer)));
 
@@ -123,15 +122,14 @@ fn group(model: &Model<'_>, tenures: &Tenures<'_>, reader: usize) -> Group {
     Group {
         frame: has_frame.then(|| frame(model, reader, offers.attach(Item::new(&id).named(&id, Tone::Ink)))),
         addition,
-        members: Vec::new(),
+
         is_reader: true,
         reads,
-        writes: Vec::new(),
+
         tag_count: if has_tags { tenures.tag_count(reader) } else { 0 },
         widest_tag: crate::tags::widest(model, reader),
         held_count: if shows_records && (!has_tags || model.layers.last_read) { held_count(model) } else { 0 },
-        needs_copies: false,
-        widest_status: String::new(),
+        ..Group::default()
     }
 }
 
@@ -142,33 +140,7 @@ fn held_count(model: &Model<'_>) -> usize {
 
 fn frame(model: &Model<'_>, reader: usize, item: Item) -> (Item, Frame) {
     let name = model.readers[reader].name;
-
-    // All states in which the assignment is changing are shown as one.
-    let (state, tone) = match model.run.snapshot.group(name).map(|group| group.state) {
-        Some(GroupState::Stable) => ("Stable", Tone::Dim),
-        Some(state @ (GroupState::Empty | GroupState::Dead)) => (state.name(), Tone::Dim),
-        Some(_) => (tr!("Rebalancing"), Tone::Accent),
-        None => (tr!("Not formed"), Tone::Dim),
-    };
-    // Translators: Follows the name of a consumer group.
-    let group = tr!("group" as "after a name");
-    // Translators: Follows the name of a share group.
-    let kind = if model.is_share_group(reader) { tr!("share group" as "after a name") } else { group };
-    let note = match (tone == Tone::Accent, model.layers.states) {
-        (true, _) => Status::new(state, tone),
-        (false, true) => Status::new(format!("{kind} · {state}"), tone).or(state),
-        (false, false) => Status::new(kind, tone),
-    };
-    let mut frame = Frame::new(name, Some(note));
-    if words::is_generated(name) && model.readers.len() == 1 {
-        let whole = if model.is_share_group(reader) { tr!("Share group") } else { tr!("Consumer group") };
-        frame.title = vec![whole.to_owned(), tr!("Group").to_owned()];
-        frame.note = (tone == Tone::Accent || model.layers.states).then(|| Status::new(state, tone));
-    }
-    if model.input.subject.selection.as_ref() == Some(&item.id) {
-        frame.state = frame::State::Selected;
-    }
-    let item = item.label(tr!("{label}: {value}", label = words::group(name), value = state));
+    let (item, frame) = groups::frame(&model.input, item, name, model.readers.len() == 1, model.layers.states);
     (if model.layers.all_topics { item.selectable() } else { item }, frame)
 }
 
@@ -202,7 +174,7 @@ fn describe(model: &Model<'_>, tenures: &Tenures<'_>, place: usize, rank: Rank, 
     if let Some(wait) = &consumer.wait
         && status::on_path(model.input.subject, consumer.name).is_none()
     {
-        waits::attach(&model.input, wait, &mut client);
+        wait.attach(&model.input, &mut client);
     }
     if !model.conceals(&id) {
         client.buttons = buttons(model, (&id, name), &offers);

@@ -354,10 +354,10 @@ impl<'a> Model<'a> {
         self.consumers.iter().position(|it| Some(it.name) == own || is_namesake(it.name))
     }
 
-    /// Leaves out the bookmarks of all readers but one.
-    pub fn keep_reader(&mut self, name: &str) {
-        self.readers.iter_mut().filter(|reader| reader.name != name).for_each(|reader| reader.reads.clear());
-        self.spans.retain(|span| span.reader.is_none_or(|reader| reader == name));
+    /// Leaves out the bookmarks of all other readers.
+    pub fn keep_readers(&mut self, names: &[&str]) {
+        self.readers.iter_mut().filter(|reader| !names.contains(&reader.name)).for_each(|reader| reader.reads.clear());
+        self.spans.retain(|span| span.reader.is_none_or(|reader| names.contains(&reader)));
     }
 
     pub fn place_of_producer(&self, name: &str) -> Option<usize> {

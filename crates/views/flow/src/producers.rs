@@ -23,7 +23,7 @@ use crate::client_topics::writes;
 use crate::model::{Model, Producer};
 use crate::process::{has_ended, is_running};
 use crate::producer_status::{self};
-use crate::{followed, links, records, waits, words};
+use crate::{followed, links, records, words};
 
 /// The most producers in one picture.
 const PRODUCERS_MAX: usize = 16;
@@ -96,7 +96,7 @@ fn describe(
         _ if client.status.as_ref().is_some_and(|status| status.tone == Tone::Accent) => State::New,
         _ => State::Running,
     });
-    producer.wait.iter().for_each(|wait| waits::attach(&model.input, wait, &mut client));
+    producer.wait.iter().for_each(|wait| wait.attach(&model.input, &mut client));
     add_traffic(model, producer, &mut client, topics, ids);
     client
 }

@@ -154,7 +154,7 @@ impl<'a> Tenures<'a> {
         let parent = ItemId::consumer(consumer.name).to_string();
         let tag = |holder: &str, partition: Partition<'_>, state: State| {
             let item = Item::new(format!("{holder}:{}-{}", partition.0, partition.1)).inside(&parent).floating();
-            Tag { item, wordings: names_of(model, reader, partition), state, source: None }
+            Tag::new(item, names_of(model, reader, partition), state)
         };
         let of_group = format!("tile:{group}");
 
@@ -191,7 +191,7 @@ impl<'a> Tenures<'a> {
         }
 
         for own in awaited(model, place) {
-            let mut slot = tag(&format!("awaited:{}", consumer.name), own, State::Follower);
+            let mut slot = tag(&format!("awaited:{}", consumer.name), own, State::Outline);
             let partition = model.run.partition_name(own.0, own.1);
             slot.item = slot.item.label(tr!("{consumer} is waiting for {partition}", consumer = name)).guiding();
             slot.source = Some(format!("{of_group}:{}-{}", own.0, own.1));

@@ -2,33 +2,14 @@
 
 use engine::Duration;
 use engine::snapshot::{BrokerSnapshot, ConsumerSnapshot, Owner, ProducerSnapshot, TimerKind};
-use messages::tr;
-use picture::{Action, Item, ItemId, Segment, Tone};
+use picture::ItemId;
 use viewkit::logs::Topic;
-use viewkit::{Input, Press, Run, Wait};
+use viewkit::{Input, Run, Wait};
 
 use crate::process;
 
 /// A poll timeout is near within this time.
 const NEAR: Duration = Duration::from_secs(60);
-
-/// A timer as the countdown on its owner.
-pub fn countdown(input: &Input<'_>, wait: &Wait) -> world::Wait {
-    wait.with_countdown(|countdown| {
-        let wordings = countdown.wordings(input.now);
-        let item = Item::new(format!("countdown:{}", wait.id)).named("countdown", Tone::Warn).label(&wordings[0]);
-        world::Wait { item, left: countdown.share_left(input.now), wordings, skip: countdown.skip(input, tr!("Skip")) }
-    })
-}
-
-/// Gives a client its countdown. Its menu can skip ahead too, because the button may find no room.
-pub fn attach(input: &Input<'_>, wait: &Wait, client: &mut world::Client) {
-    client.wait = Some(countdown(input, wait));
-    if input.subject.may_adjust("commands") && input.now < wait.until {
-        let entry = Segment::new(tr!("Skip ahead"), Action::Skip(wait.until.0));
-        client.item.menu.push(entry.named(Press::SKIP.with(&wait.id)));
-    }
-}
 
 /// The refresh that will tell a producer about the new partitions of a topic.
 pub fn metadata_refresh(run: &Run<'_>, producer: &ProducerSnapshot, topic: &Topic<'_>) -> Option<Wait> {

@@ -59,8 +59,3 @@ pub fn around_name(message: &str) -> (&str, &str) {
 pub fn group(group: impl Display) -> String {
     tr!("Group {group}")
 }
-
-/// Whether a group has a name like `group-1`, which a figure generates if its author gives none.
-pub fn is_generated(group: &str) -> bool {
-    group.strip_prefix("group-").is_some_and(|number| number.parse::<u32>().is_ok())
-}

@@ -65,7 +65,7 @@ fn shared_model<'a>(input: &Input<'a>, model: &'a Model<'a>) -> Option<flow::Mod
     let topics = names::distinct(model.logs.iter().map(|log| &*log.partition.topic));
     let layers = flow::Layers { commits: true, lag: true, producer_controls: true, ..flow::Layers::default() };
     let mut flow = flow::Model::new(input, layers, &topics)?;
-    flow.keep_reader(model.group);
+    flow.keep_readers(&[model.group]);
     flow.producers.clear();
     Some(flow)
 }

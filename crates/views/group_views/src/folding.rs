@@ -1,4 +1,4 @@
-//! Chooses the members that keep their card or row when not all of them fit.
+//! Chooses the members that stay when not all of them fit.
 
 use engine::EventKind;
 use engine::group::{Callback, GroupEvent};
@@ -27,10 +27,15 @@ pub fn lowest(ranks: &[u32], count: usize) -> Vec<usize> {
 }
 
 /// Returns the indexes of the `count` consumers in `names` that stay, in ascending order.
+pub fn members(input: &Input<'_>, attention: &Attention, names: &[&str], count: usize) -> Vec<usize> {
+    lowest(&member_ranks(input, attention, names), count)
+}
+
+/// Returns the rank of each consumer in `names`.
 ///
 /// The focus comes first. It is followed by the consumers that have attention, those with an injected fault, and those
 /// that have most recently given up a partition.
-pub fn members(input: &Input<'_>, attention: &Attention, names: &[&str], count: usize) -> Vec<usize> {
+pub fn member_ranks(input: &Input<'_>, attention: &Attention, names: &[&str]) -> Vec<u32> {
     let revocations = input.run().past.iter().rev().filter_map(|event| revoker(&event.kind));
     let mut involved = Vec::from_iter(victims(input, "consumer:"));
     involved.extend(revocations.filter(|name| names.contains(name)).take(REVOCATIONS_MAX));
@@ -40,7 +45,7 @@ pub fn members(input: &Input<'_>, attention: &Attention, names: &[&str], count: 
         UNRANKED => UNRANKED + involved.iter().position(|other| other == name).unwrap_or(involved.len()) as u32,
         rank => rank,
     };
-    lowest(&Vec::from_iter(names.iter().map(rank_of)), count)
+    names.iter().map(rank_of).collect()
 }
 
 /// Returns the names of the clients that have an injected fault. `prefix` is `consumer:` or `producer:`.

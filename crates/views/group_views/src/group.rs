@@ -1,10 +1,11 @@
-//! The `group` view: who owns which partition? A tile lifts off one member, waits unowned, and lands on another.
+//! The `group` view: who owns which partition? A tag turns dashed when its member lets go, and travels to its new owner.
 //!
-//! Compared runs get a lane each, and so do the groups that read a topic in focus. The focus `load:GROUP` or
-//! `protocols:GROUP` replaces the bars, and `coordinator:GROUP` the whole picture. The modules `lanes`, `tally`,
-//! `load`, `protocols` and `lookup` list the names that they add.
+//! If records flow and there is room, the group stands beside the lanes of its topics. Otherwise the partitions are only
+//! tags. Compared runs get a frame each, and so do the groups that read a topic in focus. The focus `load:GROUP` or
+//! `protocols:GROUP` replaces the bars, and `coordinator:GROUP` the whole picture. The modules `load`, `protocols` and
+//! `lookup` list the names that they add.
 //!
-//! After a switch, and in the later lanes of compared runs, `compared` finds the partitions that have another owner
+//! After a switch, and in the later of compared runs, `compared` finds the partitions that have another owner
 //! than in the other run.
 //!
 //! Layers: `heartbeats` (the coordinator and the wires to it), `history` (the bars), `epochs` (with the assignor and
@@ -12,40 +13,39 @@
 //! sums, in place of the last minute). The option `headline` is `stopped`, `moved` or `unread`.
 //!
 //! Layers that are drawn only where named: `caches` (lost by the latest moves), `cleared-caches` (lost by any
-//! revocation), `turns` (tiles land one at a time), `applications` (each label needs every partition) and `offsets`
+//! revocation), `turns` (tags land one at a time), `applications` (each label needs every partition) and `offsets`
 //! (the committed offsets, in the coordinator's picture).
 //!
 //! Layers for lessons: `latest-change` (the bars and the totals start at the latest change of membership),
-//! `separated` (tiles are marked if they break co-partitioning, and not if they have moved) and `own-marks` (no marks
+//! `separated` (tags are marked if they break co-partitioning, and not if they have moved) and `own-marks` (no marks
 //! of a comparison with another run).
 //!
 //! Names: `records`, `records:TOPIC-N`, `heartbeats`, `heartbeat:NAME`, `countdown`,
-//! `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
-//! groups), `unowned` (the partitions in transit) and `history` (the bars and their total).
+//! `consumer:NAME`, `partition:TOPIC-N` (its lane or its tag), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
+//! groups), `unowned` (the partitions in transit), `history` (the bars and their total), `group:ID`, and for
+//! each of several frames `run:N` and `moved:N`.
 
-mod arrangement;
 pub mod assignments;
 mod barrier;
-mod caches;
-mod cards;
+mod body;
 mod compared;
-mod header;
+mod coordinator;
 mod heartbeats;
 mod history;
-mod lanes;
-mod layout;
 mod load;
 mod lookup;
+mod members;
 mod menu;
 mod model;
 mod protocols;
 mod reasons;
+mod records;
+mod result;
 mod rows;
-mod shelves;
+mod seats;
+mod sides;
 mod status;
-mod tally;
-mod tiles;
-mod transit;
+mod tags;
 pub(crate) mod waits;
 
 use analysis::groups::{APPLICATIONS, HISTORY, Member, SEPARATED, TURNS};
@@ -54,8 +54,8 @@ use picture::{Control, Picture};
 use viewkit::{Beat, Definition, Input, Subject, Trace, as_sentence};
 
 use crate::ownership::{self, Aspect, FUTURE, Kind, LATEST_CHANGE, Measure, Pace, others, switches};
-pub(crate) use cards::draw_strip;
-use lanes::Lanes;
+use body::Body;
+pub(crate) use members::draw_strip;
 pub(crate) use model::Model;
 
 const PACE: Pace = Pace { handover: 1_000, other: 450, turn: None, is_key: |kind| kind != Kind::Other };
@@ -70,7 +70,6 @@ const OFFSETS_LAYER: &str = "offsets";
 pub const LAYERS: &[&str] =
     &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE, CACHES, CLEARED_CACHES, TURNS, APPLICATIONS, OFFSETS_LAYER];
 pub const LESSON_LAYERS: &[&str] = &[LATEST_CHANGE, SEPARATED, OWN_MARKS];
-pub const SPARE_LAYERS: &[&str] = &[HEARTBEATS, HISTORY];
 /// The layers that "Details" turns on. The others are not true of every group.
 const DETAIL_LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE];
 
@@ -90,8 +89,8 @@ fn is_named(subject: &Subject, layer: &str) -> bool {
 fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     // Without epochs and states, little changes between handovers, so the clock hardly stops.
     let has_details = trace.subject.shows(STATES) || trace.subject.shows(EPOCHS);
-    let pace = if has_details { PACE } else { Pace { handover: 700, other: 100, ..PACE } };
-    let pace = Pace { turn: is_named(trace.subject, TURNS).then_some(500), ..pace };
+    let pace = if has_details { PACE } else { Pace { other: 100, ..PACE } };
+    let pace = Pace { turn: is_named(trace.subject, TURNS).then_some(600), ..pace };
     if ownership::aspect(trace.subject) == Aspect::Coordinator {
         lookup::beats(trace)
     } else {
@@ -123,11 +122,11 @@ fn measure(input: &Input<'_>) -> f32 {
     let Some(group) = ownership::group_of(input.run().scenario, input.run().last, input.subject) else {
         return viewkit::SIZE_MIN.height;
     };
-    let lanes = lanes::choose(input, group);
-    let groups = Vec::from_iter(lanes.iter().map(|lane| lane.roster.group));
+    let sides = sides::choose(input, group);
+    let groups = Vec::from_iter(sides.iter().map(|side| side.roster.group));
     let body = match ownership::aspect(input.subject) {
         Aspect::Coordinator => lookup::height(input, group),
-        _ => Lanes::height(input, &lanes) + others::height(input, &groups) + switches::values_height(input, group),
+        _ => Body::new(input, &sides).height() + others::height(input, &groups) + switches::values_height(input, group),
     };
     viewkit::header::measure(input, body, !controls(input, group).is_empty())
 }
@@ -139,9 +138,9 @@ fn draw(input: &Input<'_>) -> Picture {
     viewkit::header::above(input, controls(input, group), &[], &|input| match ownership::aspect(input.subject) {
         Aspect::Coordinator => lookup::draw(input, group),
         _ => switches::with_values(input, group, &|input| {
-            let lanes = lanes::choose(input, group);
-            let groups = Vec::from_iter(lanes.iter().map(|lane| lane.roster.group));
-            others::counted(input, &groups, &|input| Lanes::draw(input, &lanes))
+            let sides = sides::choose(input, group);
+            let groups = Vec::from_iter(sides.iter().map(|side| side.roster.group));
+            others::counted(input, &groups, &|input| Body::new(input, &sides).draw())
         }),
     })
 }

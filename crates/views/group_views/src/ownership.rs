@@ -19,6 +19,7 @@ pub use analysis::groups::{
 };
 use engine::Time;
 use messages::tr;
+use picture::Dash;
 use picture::{Area, Part, Picture, Shade, Swatch, Tone};
 use viewkit::Subject;
 
@@ -36,11 +37,15 @@ pub const LEGEND: &str = "legend";
 
 /// The maximum number of members listed in the legend.
 const LEGEND_MAX: usize = 5;
+/// The least width of a dashed outline.
+const DASHED_FROM: f32 = 12.0;
 
-/// Draws the red stripes that mark a partition without an owner.
+/// Draws time without an owner. It is dashed like an unowned tag, or a solid tick if it is too small for that.
 pub fn unowned(area: Area, radius: f32) -> [Part; 2] {
-    let stripes = Part::hatch(area, radius, Tone::Panel);
-    [Part::rect(area, radius).fill(Tone::Bad), stripes.opacity(0.45)]
+    let is_tick = area.width < DASHED_FROM || area.height < DASHED_FROM / 2.0;
+    let edge = Part::rect(area.inset(0.75, 0.75), radius.max(3.0)).stroke(Tone::Accent, 1.5).dash(Dash::Dashed);
+    let body = Part::rect(area, radius).fill(if is_tick { Tone::Accent } else { Tone::Panel });
+    [body, edge.opacity(if is_tick { 0.0 } else { 1.0 })]
 }
 
 /// Draws stripes in a member's color. The stripes mean that the member owns the partition but is not reading it.
@@ -50,7 +55,7 @@ pub fn reserved(area: Area, radius: f32, tone: Tone) -> [Part; 2] {
 
 /// The color of a pause.
 pub fn pause_tone(cause: Cause, roster: &Roster<'_>) -> Tone {
-    let unheld = if cause.precedes_reading() { Tone::Dim } else { Tone::Bad };
+    let unheld = if cause.precedes_reading() { Tone::Dim } else { Tone::Accent };
     cause.holder().map_or(unheld, |member| roster.tone(member))
 }
 
@@ -86,13 +91,13 @@ pub fn explain(picture: &mut Picture, roster: &Roster<'_>, members: &[usize], le
     }
 }
 
-/// Adds legend entries for the stripes. The page has one swatch for red stripes, so its label covers both of their uses.
+/// Adds legend entries for the pauses. The page has one swatch for time without an owner and for loading.
 fn explain_stripes(picture: &mut Picture, roster: &Roster<'_>, ledgers: &[&Ledger], until: Time) {
     let rows = || ledgers.iter().flat_map(|ledger| &ledger.rows);
     let mut startups = rows().flat_map(|row| &row.startups);
     let has_loaded = startups.any(|span| span.owner.is_some() && span.from < span.to.min(until));
     let meaning = if has_loaded { tr!("No owner, or still loading") } else { tr!("No owner") };
-    picture.explain(Swatch::Hatched, Tone::Bad, meaning);
+    picture.explain(Swatch::Outline, Tone::Accent, meaning);
 
     let reservations = rows().flat_map(|row| &row.reserved);
     if let Some(keeper) = reservations.filter(|span| span.from <= until).find_map(|span| span.owner) {

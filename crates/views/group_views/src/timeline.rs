@@ -18,6 +18,7 @@ mod ruler;
 mod side;
 mod totals;
 
+use parts::frame::Frame;
 use std::rc::Rc;
 
 use engine::Time;
@@ -39,7 +40,6 @@ const PACE: Pace = Pace { handover: 120, other: 40, turn: None, is_key: Kind::is
 const COUNTS: &str = "counts";
 pub const LAYERS: &[&str] = &[FUTURE, COUNTS, HEARTBEATS];
 pub const LESSON_LAYERS: &[&str] = &[LATEST_CHANGE, TWO_CHANGES];
-pub const SPARE_LAYERS: &[&str] = &[COUNTS];
 
 pub const DEFINITION: Definition = Definition {
     keeps: |event| {
@@ -101,7 +101,8 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
 
     // Draw each run, and collect the causes of its pauses for the legend.
     let mut causes = Vec::new();
-    for (side, &(line, area)) in sides.iter().zip(&layout.runs) {
+    for (side, &(frame, line, area)) in sides.iter().zip(&layout.runs) {
+        picture.add(Item::new(format!("frame:{}", side.number)).with(Frame::default().outline(frame)));
         let model = side.model;
         let id = format!("bars{}", side.number);
         let bars = Bars { id: &id, ledger: &model.ledger, roster, axis, area, now: input.now, shows_future: false };
@@ -124,7 +125,7 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
     // Without the panel of totals, countdowns use the footer and take priority over the legend.
     layout.panel.into_iter().for_each(|panel| totals::panel(&mut picture, &sides, panel));
     if let Some(line) = layout.footer
-        && (layout.panel.is_some() || models.iter().all(|it| waits::draw(&mut picture, it, line, &[], "").is_empty()))
+        && (layout.panel.is_some() || models.iter().all(|it| !waits::draw(&mut picture, it, line, "")))
     {
         draw_legend(&mut picture, roster, &causes, line);
     }
@@ -180,13 +181,11 @@ fn draw_records(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, width
         return;
     }
     for (row, (place, &backlog)) in model.partitions.iter().zip(&model.backlogs).enumerate() {
-        let holder = place.owners.first().copied().or(place.keeper);
         let inflow = Inflow {
             id: format!("{}:records:{}", bars.id, model.ledger.rows[row].partition),
             backlog,
             area: Area { x: bars.area.right() + 2.0, width: width - 2.0, ..bars.lane(row) },
-            is_upright: false,
-            tone: holder.map_or(Tone::Bad, |member| model.roster.tone(member)),
+
             is_read: place.is_read,
             count: model.pile(row),
         };
@@ -202,7 +201,7 @@ fn draw_title(picture: &mut Picture, side: &Side<'_>, line: Area, has_countdown:
     let id = format!("run:{}", side.number);
     let mut rest = line.split_left(name.width(), 6.0).1;
     let (room, left) = rest.split_right(rest.width.min(330.0), gap::MEDIUM);
-    if has_countdown && !waits::draw(picture, side.model, room, &[], &format!("{}:", side.number)).is_empty() {
+    if has_countdown && waits::draw(picture, side.model, room, &format!("{}:", side.number)) {
         rest = left;
     }
     let mut detail = Font::BODY.left(rest, &[side.title.detail.as_str(), ""]).dim();

@@ -34,7 +34,7 @@ fn range_keeps_equal_partition_numbers_together_and_round_robin_does_not() {
 }
 
 #[test]
-fn partitions_without_a_subscriber_have_a_card_of_their_own() {
+fn partitions_without_a_subscriber_have_a_seat_of_their_own() {
     let picture = draw("topics=orders:2,payments:1&members=A:::orders");
     assert!(label(&picture, "run1/consumer:Not assigned").starts_with("Not assigned: payments-0."));
 }

@@ -3,6 +3,7 @@
 use engine::snapshot::{Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::tr;
+use picture::Segment;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Part, Picture, Point, Tone};
 
 use crate::{Font, Input, Press, gap};
@@ -52,6 +53,16 @@ impl Wait {
         read(&Countdown { id: &self.id, what: &what, since: self.since, until: self.until })
     }
 
+    /// See [`Countdown::on_owner`].
+    pub fn described(&self, input: &Input<'_>) -> world::Wait {
+        self.with_countdown(|countdown| countdown.on_owner(input))
+    }
+
+    /// See [`Countdown::attach`].
+    pub fn attach(&self, input: &Input<'_>, client: &mut world::Client) {
+        self.with_countdown(|countdown| countdown.attach(input, client));
+    }
+
     /// See [`Countdown::draw`].
     pub fn draw(&self, picture: &mut Picture, input: &Input<'_>, area: Area) {
         self.with_countdown(|countdown| countdown.draw(picture, input, area));
@@ -81,6 +92,22 @@ impl Countdown<'_> {
             picture.controls.push(skip.at(Area { width, ..button }));
         }
         picture.add(self.item(input.now, ring, line));
+    }
+
+    /// As the countdown on its owner.
+    pub fn on_owner(&self, input: &Input<'_>) -> world::Wait {
+        let wordings = self.wordings(input.now);
+        let item = Item::new(format!("countdown:{}", self.id)).named("countdown", Tone::Warn).label(&wordings[0]);
+        world::Wait { item, left: self.share_left(input.now), wordings, skip: self.skip(input, tr!("Skip")) }
+    }
+
+    /// Gives it to a client, whose menu can skip ahead too, because the button may find no room.
+    pub fn attach(&self, input: &Input<'_>, client: &mut world::Client) {
+        client.wait = Some(self.on_owner(input));
+        if input.subject.may_adjust("commands") && input.now < self.until {
+            let entry = Segment::new(tr!("Skip ahead"), Action::Skip(self.until.0));
+            client.item.menu.push(entry.named(Press::SKIP.with(self.id)));
+        }
     }
 
     /// The ring and the words, without a button.

@@ -14,6 +14,7 @@ pub mod events;
 mod explainer;
 mod explanations;
 pub mod gap;
+pub mod groups;
 pub mod harm;
 pub mod header;
 mod headline;

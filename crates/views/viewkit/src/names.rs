@@ -6,6 +6,7 @@ pub use analysis::distinct;
 use engine::{Scenario, Snapshot};
 use litemap::LiteMap;
 use ordering::Order;
+pub use parts::tag::short_name as short_partition;
 use picture::{Tone, marks};
 
 use crate::{Input, Run, Subject, Trace};
@@ -44,11 +45,6 @@ fn user_topics<'a>(scenario: &'a Scenario, last: &'a Snapshot) -> impl Iterator<
 fn partition(scenario: &Scenario, last: &Snapshot, topic: &str, number: u32) -> String {
     let is_only_topic = !topic.starts_with("__") && user_topics(scenario, last).all(|other| other == topic);
     if is_only_topic { short_partition(number) } else { format!("{topic}-{number}") }
-}
-
-/// Returns a partition's name in a picture that has only one topic, such as "P0".
-pub fn short_partition(number: u32) -> String {
-    format!("P{number}")
 }
 
 /// The color of each consumer. If a view uses colors to identify something else, it draws all consumers in

@@ -1,9 +1,11 @@
 //! What every view says about a consumer that is not simply reading, and about its part in the leading explanation.
 
+use engine::snapshot::ConsumerSnapshot;
 use engine::snapshot::{ConsumerState, TimerKind};
 use explain::{Color, Kind, RunEntity};
 use messages::tr;
 pub use parts::Status;
+use parts::client::State;
 use picture::{Icon, ItemId, Tone};
 
 use crate::{Find, Input};
@@ -109,4 +111,19 @@ pub fn on_path(subject: &crate::Subject, consumer: &str) -> Option<Status> {
     let stop = subject.path.as_ref()?.stop(&ItemId::consumer(consumer))?;
     let (tone, icon) = if stop.is_reached { (Tone::Ink, Icon::Check) } else { (Tone::Warn, Icon::Clock) };
     (!stop.note.is_empty()).then(|| Status { wordings: stop.note.clone(), tone, icon: Some(icon) })
+}
+
+/// How a consumer's avatar looks.
+pub fn look(input: &Input<'_>, consumer: &ConsumerSnapshot) -> State {
+    let run = input.run();
+    match consumer.state {
+        _ if run.is_resting(consumer) => State::Running,
+        ConsumerState::Crashed => State::Crashed,
+        ConsumerState::Frozen | ConsumerState::NotPolling => State::Paused,
+        ConsumerState::Failed | ConsumerState::TimedOut => State::Fenced,
+        ConsumerState::Closed | ConsumerState::NotStarted => State::Absent,
+        _ if run.audit.refusal_of(&consumer.name).is_some() => State::Fenced,
+        _ if consumer.is_paused => State::Paused,
+        _ => State::Running,
+    }
 }

@@ -166,11 +166,11 @@ impl View {
             | View::Overview
             | View::Transaction
             | View::Pipeline
-            | View::Consumer => &[],
+            | View::Consumer
+            | View::Group
+            | View::Timeline => &[],
             View::Producer => producer::SPARE_LAYERS,
 
-            View::Group => group::SPARE_LAYERS,
-            View::Timeline => timeline::SPARE_LAYERS,
             View::Sequence => sequence::SPARE_LAYERS,
             View::Replication => replication::SPARE_LAYERS,
             View::Storage => storage::SPARE_LAYERS,

@@ -81,7 +81,7 @@ fn add_footnote(picture: &mut Picture, item: Item, note: &Note, number: usize) {
     let Some(target) = target::find(picture, note) else { return };
     let title = Area { height: target.height.min(TITLE_HEIGHT), ..target };
     let free = Space::of(picture).near(title, Size::new(BADGE, BADGE), 0.0, REACH);
-    let spot = free.map_or(Area::around(target.at(1.0, 0.0), BADGE, BADGE), |(_, area)| area);
+    let spot = free.map_or_else(|| clear_of_words(picture, target), |(_, area)| area);
     let tie = (!spot.overlaps(target)).then(|| Part::line(labels::pointer(spot, target), Tone::Ink, 1.5));
     let mark = Item::new(format!("{}:number", item.id)).with_all(badge(spot.center(), number)).with_all(tie);
     picture.add(mark.floating());
@@ -92,6 +92,16 @@ fn add_footnote(picture: &mut Picture, item: Item, note: &Note, number: usize) {
     let row = Area::new(MARGIN + BADGE + 6.0, seam + 2.0, size.width, size.height);
     let number = badge(point(MARGIN + BADGE / 2.0, row.center().y), number);
     picture.add(item.with_all(bubble(&words, row, None)).with_all(number));
+}
+
+/// A place for a number that may cover shapes, but no words if that is possible.
+fn clear_of_words(picture: &Picture, target: Area) -> Area {
+    let corner = Area::around(target.at(1.0, 0.0), BADGE, BADGE);
+    let beside = Area::around(target.at(1.0, 0.5).offset(BADGE / 2.0 + 2.0, 0.0), BADGE, BADGE);
+    let parts = picture.items.iter().flat_map(|item| &item.parts);
+    let words = parts.filter(|part| matches!(part.shape, picture::Shape::Text(_))).map(Part::bounds);
+    let is_clear = |spot: &Area| picture.size.area().holds(*spot) && !words.clone().any(|line| line.overlaps(*spot));
+    [corner, beside, beside.moved(0.0, BADGE / 2.0)].into_iter().find(is_clear).unwrap_or(corner)
 }
 
 fn for_row(picture: &Picture, content: &str) -> Paragraph {

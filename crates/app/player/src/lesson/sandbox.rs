@@ -54,7 +54,7 @@ impl Sandbox {
         title: "Rebalances",
         scenario: "try-rebalances",
         view: View::Group,
-        layers: &["heartbeats", "history"],
+        layers: &["heartbeats"],
         switches: &["protocol", "partitions"],
         runs_by_itself: true,
         opens_at_highlight: false,

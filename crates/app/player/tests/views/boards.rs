@@ -91,7 +91,7 @@ fn only_a_check_is_judged_and_only_a_win_shows_kafkas_placement() {
     assert_eq!(goal.tries[1].label, "P0 to C, P3 to C");
     assert_eq!(look(&mut open, LAPTOP).controls[0].id, "check");
     assert!(label(&mut open, "answer:1").contains("Consumer C: P"));
-    assert!(crate::group::words(&look(&mut open, LAPTOP)).contains(&"2 moved (outlined)".to_owned()));
+    assert!(crate::group::words(&look(&mut open, LAPTOP)).contains(&"2 moved".to_owned()));
     open.0.try_again(&mut open.1);
     assert_eq!(open.1.value("moved").unwrap(), "0");
     assert_eq!(label(&mut open, "answer:1"), "");

@@ -52,7 +52,7 @@ fn a_figure_is_only_as_high_as_its_script_needs() {
     let run = run("group\ntopic t partitions=3\ngroup A,B,C\n10s D join\nheading none", &[]);
     let mut player = at_once(run.open());
     let size = Size::new(638.0, run.height(&player, 638.0));
-    assert!(size.height < 220.0, "{size:?}");
+    assert!(size.height < 4.0 * 64.0 + 90.0, "a row for each member, and the titles: {size:?}");
     run.play(&mut player);
     assert!(frames(&mut player, size).iter().all(|frame| frame.item("consumer:A").is_some()));
 }

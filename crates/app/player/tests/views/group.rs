@@ -72,16 +72,14 @@ pub fn item<'a>(picture: &'a Picture, id: &str) -> &'a Item {
     picture.item(id).unwrap_or_else(|| panic!("there is no {id} in: {}", picture.summary))
 }
 
-/// The member on whose card a tile is.
-pub fn holder<'a>(picture: &'a Picture, tile: &str) -> Option<&'a str> {
-    let at = item(picture, tile).position();
-    let mut cards = picture.items.iter().filter(|card| card.bounds().contains(at));
-    cards.find_map(|card| card.id.strip_prefix("consumer:"))
+/// The member that has a partition's tag.
+pub fn holder<'a>(picture: &'a Picture, name: &str) -> Option<&'a str> {
+    let mut tags = picture.items.iter().filter(|tag| tag.id == name || tag.tone_as(name).is_some());
+    tags.find_map(|tag| tag.parent.as_deref()?.split_once("consumer:")).map(|(_, member)| member)
 }
 
-fn is_striped_red(tile: &Item) -> bool {
-    let has_stripes = tile.parts.iter().any(|part| matches!(part.shape, Shape::Hatch(..)) && part.opacity > 0.0);
-    has_stripes && tile.parts[0].fill == Some(Tone::Bad.into())
+fn is_dashed(tag: &Item) -> bool {
+    tag.parts[0].stroke.is_some_and(|stroke| stroke.dash == picture::Dash::Dashed)
 }
 
 /// All the text in a picture.
@@ -128,7 +126,7 @@ fn after(player: &mut Player, seconds: u64) -> Shown {
 }
 
 #[test]
-fn a_tile_lifts_off_one_member_and_lands_on_another() {
+fn a_tag_turns_dashed_and_then_travels_to_its_new_owner() {
     for size in FORMATS.map(|format| format.size) {
         let (mut runner, mut player) = at_step("consumer-protocol-rebalance", "epoch");
         let mut seen = Vec::new();
@@ -141,10 +139,10 @@ fn a_tile_lifts_off_one_member_and_lands_on_another() {
         holders.dedup();
         assert_eq!(holders, [Some("B"), None, Some("C")], "{size:?}");
 
-        let mut airborne = seen.iter().filter(|frame| holder(frame, P5).is_none()).map(|frame| item(frame, P5));
-        assert!(airborne.clone().any(|tile| !tile.is_moving), "it rests in the air");
-        assert!(airborne.all(|tile| tile.is_moving || is_striped_red(tile)));
-        assert!(!is_striped_red(item(&seen[seen.len() - 1], P5)));
+        let mut unowned = seen.iter().filter(|frame| holder(frame, P5).is_none()).map(|frame| item(frame, P5));
+        assert!(unowned.clone().any(|tile| !tile.is_moving), "it rests without an owner");
+        assert!(unowned.all(|tile| tile.is_moving || is_dashed(tile)));
+        assert!(!is_dashed(item(&seen[seen.len() - 1], P5)));
 
         let route: Vec<Point> = seen.iter().map(|frame| item(frame, P5).position()).collect();
         let legs: Vec<f32> = route.windows(2).map(|leg| leg[0].distance(leg[1])).filter(|leg| *leg > 0.0).collect();
@@ -157,11 +155,11 @@ fn a_tile_lifts_off_one_member_and_lands_on_another() {
 }
 
 #[test]
-fn one_partition_is_in_the_air_while_another_member_has_not_heard() {
+fn one_partition_has_no_owner_while_another_member_has_not_heard() {
     let (_, mut player) = at_step("consumer-protocol-rebalance", "b-revokes");
     let picture = Shown::of(&mut player, PHONE);
     assert_eq!((holder(&picture, P5), holder(&picture, "partition:orders-2")), (None, Some("A")));
-    assert!(words(&picture).contains(&"Not notified".to_owned()));
+    assert!(words(&picture).iter().any(|line| line.starts_with("A's heartbeat in")));
     let values = ["epoch.A", "epoch.B", "target.C", "unowned.list", "total"].map(|name| picture.value(name));
     assert_eq!(values, ["3", "4", "P2 and P5", "P5", "1.6 s"]);
 }
@@ -183,15 +181,13 @@ fn the_playhead_counts_the_time_that_it_passes() {
 }
 
 #[test]
-fn an_eager_rebalance_holds_every_tile_behind_the_barrier() {
+fn an_eager_rebalance_leaves_every_partition_unowned_at_the_barrier() {
     let (_, mut player) = at_step("eager-rebalance", "revoke");
     for size in [LAPTOP, PHONE] {
         let picture = look(&mut player, size);
-        let barrier = item(&picture, "barrier").position();
-        for tile in (0..6).map(|number| item(&picture, &format!("partition:orders-{number}"))) {
-            let is_behind =
-                if size.is_narrow() { tile.position().x > barrier.x } else { tile.position().y < barrier.y };
-            assert!(is_behind && is_striped_red(tile), "{} at {size:?}", tile.id);
+        assert!(picture.tone_of("barrier").is_some());
+        for id in (0..6).map(|number| format!("partition:orders-{number}")) {
+            assert!(holder(&picture, &id).is_none() && is_dashed(item(&picture, &id)), "{id} at {size:?}");
         }
     }
     let (_, mut player) = at_step("staged/eager-rebalance", "stalled");
@@ -246,9 +242,9 @@ fn shipped_groups_are_legible_and_agree_with_the_engine() {
             };
             let stood = stood(&scenario, &run, group);
             assert_eq!(picture.value("total"), units::duration(stood.partition_time.0), "{name} at {millis} ms");
-            let tiles = picture.items.iter().filter(|item| item.id.starts_with("partition:"));
-            let red = tiles.filter(|tile| is_striped_red(tile) || tile.tone_as("unowned").is_some()).count();
-            assert_eq!(red, stood.now as usize + held_by_removed_members(&player, group), "{name} at {millis} ms");
+            let partitions = picture.items.iter().filter(|item| item.id.starts_with("partition:"));
+            let unowned = partitions.filter(|partition| partition.tone_as("unowned").is_some()).count();
+            assert_eq!(unowned, stood.now as usize + held_by_removed_members(&player, group), "{name} at {millis} ms");
         }
     }
 }
@@ -257,10 +253,10 @@ fn shipped_groups_are_legible_and_agree_with_the_engine() {
 fn a_share_group_gives_one_partition_to_several_members() {
     let mut player = player_at(&scenario("share-the-work-together"), View::Group, 15_000);
     let picture = Shown::of(&mut player, LAPTOP);
-    let tiles = picture.items.iter().filter(|item| item.tone_as("partition:tasks-0").is_some());
-    let mut holders: Vec<_> = tiles.map(|tile| holder(&picture, &tile.id)).collect();
+    let tags = picture.items.iter().filter(|item| item.tone_as("partition:tasks-0").is_some());
+    let mut holders: Vec<_> = tags.filter_map(|tag| tag.parent.as_ref()?.strip_prefix("consumer:")).collect();
     holders.dedup();
-    assert!(holders.len() > 1 && holders.iter().all(Option::is_some), "{holders:?}");
+    assert!(holders.len() > 1, "{holders:?}");
     assert_eq!(picture.value("unowned"), "0");
 }
 
@@ -289,13 +285,9 @@ fn the_offer_of_the_empty_state_starts_a_group() {
             player.perform(action).expect("the offer is accepted");
             let picture = after(&mut player, 12);
             assert_eq!(picture.value("group"), "my-group");
-            assert!(picture.legend.iter().any(|entry| entry.label == "consumer-2"));
-            assert!(
-                picture
-                    .items
-                    .iter()
-                    .any(|item| item.label.as_ref().is_some_and(|label| label.ends_with("-0: consumer-1")))
-            );
+            assert!(picture.tone_of("consumer:consumer-2").is_some());
+            let mut labels = picture.items.iter().flat_map(|item| &item.label);
+            assert!(labels.any(|label| label.contains("-0") && label.ends_with(" consumer-1")));
         }
     }
 }
@@ -311,7 +303,7 @@ fn members_can_be_added_closed_restarted_frozen_and_crashed() {
     choose(&mut player, "consumer:worker-0", "Restart");
     assert_ne!(after(&mut player, 15).value("owns.worker-0"), "nothing");
     choose(&mut player, "consumer:worker-0", "Freeze");
-    assert!(words(&after(&mut player, 1)).iter().any(|line| line.starts_with("Frozen")));
+    assert!(item(&after(&mut player, 1), "consumer:worker-0").label.as_ref().unwrap().contains("Frozen"));
     choose(&mut player, "consumer:worker-0", "Crash");
     assert_eq!(after(&mut player, 1).value("unowned"), "2");
 
@@ -359,6 +351,6 @@ fn a_control_switches_between_groups() {
 #[test]
 fn members_that_share_a_partition_do_not_each_get_its_records() {
     let picture = at_step("share-the-work", "share").1.picture(LAPTOP).unwrap();
-    let drawn = picture.items.iter().filter(|item| item.id.starts_with("records:tasks-0"));
-    assert_eq!(Vec::from_iter(drawn.map(|item| item.id.as_str())), ["records:tasks-0@worker-1", "records:tasks-0"]);
+    let lanes = picture.items.iter().filter(|item| item.tone_as("records:tasks-0").is_some());
+    assert_eq!(Vec::from_iter(lanes.map(|lane| lane.id.as_str())), ["partition:tasks-0"]);
 }

@@ -20,11 +20,9 @@ fn compared_runs_mark_and_count_the_tiles_that_move() {
     runner.advance(&mut player);
     let seen = frames(&mut player, LAPTOP);
     let tile = "run1/partition:orders-2";
-    let is_between =
-        |frame: &Picture| ["A", "B", "C"].iter().all(|name| !is_on(frame, tile, &format!("run1/consumer:{name}")));
-    assert!(seen.iter().any(|frame| is_between(frame)), "the tile travels");
+    assert!(seen.iter().any(|frame| item(frame, tile).is_moving), "the tag travels");
     let last = &Shown::new(seen[seen.len() - 1].clone(), &player);
-    assert!(is_on(last, tile, "run1/consumer:C"));
+    assert_eq!(crate::group::holder(last, tile), Some("C"));
     assert_eq!(values(last, ["run1.last.moved", "run2.last.moved", "run3.last.moved"]), ["2", "3", "4"]);
     let marked = |run: &str| {
         let tiles = last.items.iter().filter(|tile| tile.id.starts_with(&format!("{run}/partition:")));
@@ -37,7 +35,7 @@ fn compared_runs_mark_and_count_the_tiles_that_move() {
 fn a_topic_in_focus_shows_every_group_that_reads_it() {
     let picture = Shown::of(&mut at_step("staged/share-the-work", "fraud").1, LAPTOP);
     assert_eq!(values(&picture, ["group", "split"]), ["analytics", "2, 2 and 2"]);
-    assert!(["analytics", "fraud"].iter().all(|group| words(&picture).contains(&format!("Consumer group {group}"))));
+    assert!(["analytics", "fraud"].iter().all(|group| picture.tone_of(&format!("group:{group}")).is_some()));
 }
 
 #[test]
@@ -113,8 +111,11 @@ fn every_aspect_is_legible_for_any_group_at_any_size() {
 fn a_cache_is_lost_by_a_move_or_by_a_listener_that_clears_all() {
     let lost = |slug: &str, step: &str| {
         let picture = Shown::of(&mut at_step(slug, step).1, LAPTOP);
-        let lost = picture.items.iter().filter_map(|chip| chip.label.as_ref()?.strip_suffix(": Cache lost"));
-        lost.map(str::to_owned).collect::<Vec<_>>()
+        let is_lost =
+            |tag: &&std::rc::Rc<picture::Item>| tag.label.as_ref().is_some_and(|label| label.ends_with("Cache lost"));
+        let mut lost = Vec::from_iter(picture.items.iter().filter(is_lost).map(|tag| tag.id.replace("partition:", "")));
+        lost.sort();
+        lost
     };
     assert_eq!(lost("sticky-moves-less", "needless"), ["orders-2", "orders-4", "orders-5"]);
     assert!(lost("cooperative-rebalance", "habit").is_empty());
@@ -135,10 +136,11 @@ fn round_robin_tiles_land_one_at_a_time() {
 }
 
 #[test]
-fn tiles_of_different_topics_differ_in_shape() {
+fn each_tag_stands_in_the_frame_of_its_topic() {
     let picture = Shown::of(&mut at_step("range-vs-round-robin", "in-turn").1, LAPTOP);
-    let is_square = |id: &str| matches!(item(&picture, id).parts[0].shape, picture::Shape::Rect(_, ..0.1));
-    assert_eq!(["partition:orders-0", "partition:payments-0"].map(is_square), [false, true]);
+    for topic in ["orders", "payments"] {
+        assert!(is_on(&picture, &format!("partition:{topic}-0"), &format!("topic:{topic}")));
+    }
 }
 
 #[test]
@@ -147,16 +149,17 @@ fn the_replica_that_is_drawn_as_next_in_line_takes_over() {
     let after = Shown::of(&mut at_step("find-the-coordinator", "taken-over").1, LAPTOP);
     let successor = after.value("coordinator");
     let card = before.items.iter().filter(|item| item.id == format!("broker:{successor}")).cloned().collect();
-    assert!(words(&Picture { items: card, ..Picture::default() }).concat().contains("next in line"));
+    assert!(words(&Picture { items: card, ..Picture::default() }).concat().contains("Next in line"));
     assert!(words(&after).contains(&format!("Heartbeats and commits go to broker {successor}")));
 }
 
 #[test]
-fn each_group_of_a_topic_shows_its_records() {
+fn the_groups_of_a_topic_share_its_lanes() {
     let picture = Shown::of(&mut at_step("share-the-work", "own-group").1, LAPTOP);
-    for lane in ["run1", "run2"] {
-        assert!(picture.items.iter().any(|item| item.id.starts_with(&format!("{lane}/records:"))), "{lane}");
+    for group in ["analytics", "fraud"] {
+        assert!(picture.item(&format!("tile:group:{group}:orders-0")).is_some(), "{group}");
     }
+    assert!(picture.tone_of("records:orders-0").is_some());
 }
 
 #[test]

@@ -109,7 +109,7 @@ fn an_open_transaction_holds_up_a_member() {
         let picture = figure(&format!("{view} at=20s until=20s"), OPEN_TRANSACTION);
         assert_ne!(picture.value("outcome.color"), "green");
         assert!(label(&picture, "consumer:A").ends_with("Waiting for p's commit"));
-        assert_words(&picture, &["borts in 60 s"], &["are being read"]);
+        assert_words(&picture, &[" in 60 s"], &["are being read"]);
     }
 }
 

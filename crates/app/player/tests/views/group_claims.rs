@@ -53,13 +53,13 @@ fn a_bar_ends_when_its_member_is_removed() {
 
 #[test]
 fn a_chart_of_many_partitions_tells_reservations_from_removals() {
-    let is_red = |picture: &Picture| {
-        item(picture, "bars1:counts").parts.iter().any(|it| it.fill == Some(picture::Tone::Bad.into()))
+    let has_unowned = |picture: &Picture| {
+        item(picture, "bars1:counts").parts.iter().any(|it| it.fill == Some(picture::Tone::Accent.into()))
     };
     let group = "timeline from=9s at=30s / topic t partitions=70 / group A max.poll.interval.ms=10000";
     let [crashed, removed] = ["crash", "stop-polling"].map(|verb| figure(&format!("{group} / 10s A {verb}")));
     assert!(crashed.item("bars1:reserved").is_some());
-    assert_eq!([&*crashed, &*removed].map(is_red), [false, true]);
+    assert_eq!([&*crashed, &*removed].map(has_unowned), [false, true]);
 }
 
 #[test]
@@ -89,11 +89,11 @@ fn a_commit_on_revocation_prevents_the_repeats_of_a_cooperative_handover() {
 }
 
 #[test]
-fn topics_keep_their_names_and_only_drawn_abbreviations_are_explained() {
+fn topics_keep_their_names() {
     let roomy = figure("group / topic payments,payouts partitions=2 / group A,B assignor=range vs sticky / B leave");
-    assert!(says(&roomy, "payouts-1") && !says(&roomy, "t1") && !says(&roomy, "(payo)"), "{:?}", words(&roomy));
+    assert!(["payments", "payouts"].iter().all(|topic| words(&roomy).contains(&(*topic).to_owned())));
     let tight = figure("group / topic orders,payments partitions=30 / group A,B assignor=range vs sticky");
-    assert_eq!(says(&tight, "p-1"), says(&tight, "payments (p)"));
+    assert!(says(&tight, "payments") && !says(&tight, "p-1"), "{:?}", words(&tight));
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn lanes_that_do_not_fit_are_counted() {
     let still = Still::new(&format!("group\ntopic t partitions=2\n{groups}"), None, None).unwrap();
     let [whole, low] = [None, Some(300.0)].map(|height| still.picture(900.0, height));
     assert!(whole.items.iter().all(|item| item.omissions.is_empty()));
-    let drawn = low.items.iter().filter(|item| item.id.ends_with("/coordinator")).count() as u64;
+    let drawn = low.items.iter().filter(|item| item.id.contains("/group:")).count() as u64;
     assert_eq!(drawn + item(&low, "folded").omissions[0].count, 6);
     assert_eq!((check::flaws(&low, &[]), low.headline), (Vec::new(), whole.headline));
 }

@@ -26,10 +26,20 @@ fn texts(picture: &Picture, id: &str) -> Vec<String> {
     parts.filter_map(|part| if let Shape::Text(text) = &part.shape { Some(text.content()) } else { None }).collect()
 }
 
-/// The tiles that say where they come from, such as "P1 from B".
+/// The tags that say where they come from, such as "t-1 from B". Each must stand out, and show its source or name it.
 fn arrivals(picture: &Picture) -> Vec<String> {
-    let tiles = picture.items.iter().filter(|item| item.id.contains("partition:"));
-    tiles.map(|tile| texts(picture, &tile.id).join(" ")).filter(|words| words.contains(" from ")).collect()
+    let arrival = |tag: &Item| {
+        let label = tag.label.as_ref()?;
+        let (_, giver) = label.split_once(", from ")?;
+        let (partition, _) = label.split_once(',')?;
+        let run = tag.id.split("partition:").next()?;
+        let has_source =
+            ["was", "left:partition"].iter().any(|kind| picture.item(&format!("{run}{kind}:{partition}")).is_some());
+        assert!(has_source || texts(picture, &tag.id).len() == 2, "{label}");
+        assert_eq!(tag.parts[0].fill, Some(picture::Tone::Accent.into()), "{label}");
+        Some(format!("{partition} from {giver}"))
+    };
+    with_id(picture, "partition:").filter_map(arrival).collect()
 }
 
 /// A widget whose reader has switched from the first choice to the second.
@@ -69,9 +79,9 @@ fn with_id<'a>(picture: &'a Picture, kind: &'a str) -> impl Iterator<Item = &'a 
 fn a_partition_that_moves_because_its_topic_grew_is_marked() {
     let picture = figure("group / topic t partitions=2 / group A,B / 10s t grow 4");
     assert_eq!(holder(&picture, "partition:t-1"), Some("A"));
-    assert_eq!(arrivals(&picture), ["P1 from B"]);
+    assert_eq!(arrivals(&picture), ["t-1 from B"]);
     assert_eq!(texts(&picture, "partition:t-3"), ["P3", "new"]);
-    assert!(words(&picture).contains(&"Topic t: 1 partition moved".to_owned()), "{:?}", words(&picture));
+    assert!(picture.item("handover:partition:t-1").is_some());
 }
 
 #[test]
@@ -97,7 +107,7 @@ fn all_views_count_the_same_moves_when_a_topic_grows() {
 #[test]
 fn the_growth_of_a_topic_is_not_blamed_on_an_earlier_join() {
     let story = "topic t partitions=3 / group A,B / 10s C join / 30s t grow 4";
-    assert_eq!(arrivals(&figure(&format!("group / {story}"))), ["P1 from B", "P2 from C"]);
+    assert_eq!(arrivals(&figure(&format!("group / {story}"))), ["t-1 from B", "t-2 from C"]);
     let timeline = open(&format!("timeline headline=moved / {story}")).picture(1_012.0, None);
     assert!(item(&timeline, "total:1").label.as_ref().is_some_and(|label| label.starts_with("Total")));
 }
@@ -119,11 +129,12 @@ fn a_switch_of_the_assignor_marks_each_partition_with_another_owner() {
         let sentence = item(&picture, "outcome").label.clone().expect("it has a label");
         assert!(sentence.ends_with("This is a new run with the same 4 members. It is not a rebalance."), "{sentence}");
         assert_eq!(arrivals(&picture), ["payments-1 from B", "payments-2 from C", "payments-0 from A"]);
-        let outlines = ["was:payments-0", "was:payments-1", "was:payments-2"].map(|id| holder(&picture, id));
-        assert_eq!(outlines, [Some("A"), Some("B"), Some("C")]);
-        assert_eq!(texts(&picture, "was-here:A"), ["Was here with range"]);
-        assert_eq!(texts(&picture, "was-here:D"), ["Was idle with range"]);
-        assert!(picture.item("arrow:payments-0").is_some() && picture.item("moved-strip").is_some(), "{width}");
+        let outlines =
+            ["was:payments-0", "was:payments-1", "was:payments-2"].map(|id| item(&picture, id).parent.as_deref());
+        assert_eq!(outlines, [Some("consumer:A"), Some("consumer:B"), Some("consumer:C")], "{width}");
+        assert!(texts(&picture, "was:payments-0")[1].ends_with("ith range"), "{width}");
+        assert!(texts(&picture, "consumer:D")[1].starts_with("Was idle"), "{width}");
+        assert!(with_id(&picture, "handover:").count() > 0 && picture.item("moved-strip").is_some(), "{width}");
     }
 }
 
@@ -135,19 +146,18 @@ fn a_click_on_a_tile_or_an_outline_explains_that_partition() {
         assert_eq!(click, Action::View(ViewChange::Select(id.to_owned())));
         widget.run.perform(&mut widget.player, &click).expect("it is accepted");
         let picture = widget.picture();
-        assert!(picture.item("arrow:payments-1").is_some() && picture.item("arrow:payments-0").is_none());
+        assert_eq!(["was:payments-0", "was:payments-1"].map(|id| texts(&picture, id).len()), [1, 2]);
         let reasons = "With range: 2nd of 3 in its topic, so B. With round-robin: 5th of all 6 partitions, so A.";
         assert_eq!(item(&picture, "moved-strip").label.as_deref(), Some(reasons));
     }
 }
 
 #[test]
-fn on_a_phone_the_strip_names_its_partition_in_full_and_needs_no_legend() {
+fn on_a_phone_the_strip_names_its_partition_in_full() {
     let mut widget = Switched::new(&format!("{ASSIGNORS} | roundrobin"), 375.0);
     let picture = widget.picture();
     let lines = texts(&picture, "moved-strip");
     assert!(lines[0].starts_with("payments-0 · ") && lines.iter().all(|line| !line.contains("p-0")), "{lines:?}");
-    assert_eq!(with_id(&picture, "topic-key").count(), 0);
 }
 
 #[test]
@@ -193,18 +203,18 @@ fn beside_a_rebalance_the_tiles_keep_its_marks() {
     let switched = Switched::new(&story("range | sticky"), 638.0).picture();
     assert_eq!(arrivals(&switched), alone);
     assert!(!switched.value("outcome.headline").contains("another owner"));
-    assert!(texts(&switched, "other-owners")[0].ends_with("another owner than with range (dashed outlines)"));
+    assert!(texts(&switched, "other-owners")[0].ends_with("another owner than with range (outlines)"));
 
     let compared = figure(&story("range vs sticky"));
     assert_eq!(arrivals(&compared), [arrivals(&figure(&story("range"))), alone].concat());
-    assert!(with_id(&compared, "was:").count() > 0 && with_id(&compared, "arrow:").count() == 0);
+    assert!(with_id(&compared, "was:").count() > 0);
 }
 
 #[test]
 fn a_switch_of_the_partition_count_tells_moved_partitions_from_new_ones() {
     let picture = Switched::new("group / topic t partitions=4 | 6 / group A,B", 638.0).picture();
     assert_eq!(picture.value("outcome.headline"), "With 6 partitions, 1 partition has another owner");
-    assert_eq!(arrivals(&picture), ["P2 from B"]);
+    assert_eq!(arrivals(&picture), ["t-2 from B"]);
     assert_eq!(texts(&picture, "partition:t-5"), ["P5", "new"]);
 }
 
@@ -213,7 +223,7 @@ fn an_owner_that_only_the_other_run_has_is_named_and_counted() {
     let picture = Switched::new("group / topic t partitions=6 / group name=billing members=3 | 2", 638.0).picture();
     assert_eq!(picture.value("outcome.headline"), "With 2 consumers, 3 of 6 partitions have another owner");
     assert!(words(&picture).iter().all(|line| !line.contains("the same")));
-    assert!(arrivals(&picture).contains(&"P5 from consumer-3".to_owned()));
+    assert!(arrivals(&picture).contains(&"t-5 from consumer-3".to_owned()));
     assert_eq!(item(&picture, "other-owners").omissions[0].count, 2);
 }
 
@@ -249,20 +259,22 @@ fn assert_marked_or_folded(picture: &Picture, count: &str, case: &str) {
     let mut shown = with_id(picture, "was:").count() as u64;
     for note in &picture.items {
         for omission in note.omissions.iter().filter(|omission| omission.noun == "outline") {
-            assert!(texts(picture, &note.id)[0].contains(&omission.count.to_string()), "{case}");
+            assert!(texts(picture, &note.id)[0].starts_with(count), "{case}");
             shown += omission.count;
         }
     }
-    assert_eq!(shown.to_string(), count, "{case}");
+    let is_headline =
+        picture.headline.as_ref().is_some_and(|it| it.text.contains("another owner") && it.text.contains(count));
+    let is_counted = is_headline && with_id(picture, "other-owners").count() == 0;
+    assert!(shown.to_string() == count || is_counted, "{case}: {shown} of {count}");
 
-    // The arrow passes through gaps only.
-    for arrow in with_id(picture, "arrow:") {
+    // An arrow crosses no words.
+    for arrow in with_id(picture, "handover:") {
         let Shape::Line(points, _) = &arrow.parts[0].shape else { panic!("an arrow is a line") };
         let samples = Vec::from_iter((0..=200).map(|step| picture::along(points, step as f32 / 200.0)));
-        let boxes = with_id(picture, "partition:").chain(with_id(picture, "was:")).map(Item::bounds);
-        let parts = picture.items.iter().filter(|item| !item.id.starts_with("topic-key")).flat_map(|item| &item.parts);
+        let parts = picture.items.iter().flat_map(|item| &item.parts);
         let lines = parts.filter(|part| matches!(part.shape, Shape::Text(_))).map(|part| part.bounds());
-        for area in boxes.chain(lines).map(|area| area.inset(2.0, 2.0)).filter(|area| area.width > 0.0) {
+        for area in lines.map(|area| area.inset(2.0, 2.0)).filter(|area| area.width > 0.0) {
             assert!(samples.iter().all(|at| !area.contains(*at)), "{case}: the arrow crosses {area:?}");
         }
     }

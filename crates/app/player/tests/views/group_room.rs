@@ -15,7 +15,7 @@ fn texts(picture: &Picture, id: &str) -> Vec<String> {
 }
 
 #[test]
-fn the_playground_shows_one_group_in_detail_and_leads_to_the_other() {
+fn the_playground_shows_one_group_and_leads_to_the_other() {
     for size in [Size::new(1_340.0, 516.0), Size::new(1_894.0, 892.0)] {
         let mut player = player_at(&scenario("try-overview"), View::Group, 20_000);
         player.set_subject(views::Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
@@ -23,9 +23,8 @@ fn the_playground_shows_one_group_in_detail_and_leads_to_the_other() {
         player.picture(size);
         let size = player.room().expect("the stage is set").size;
         let picture = player.picture(size).expect("the view is loaded");
-        for id in ["coordinator", "wire:A", "history"] {
-            assert!(picture.item(id).is_some(), "{id} at {size:?}");
-        }
+        assert_eq!(picture.items.iter().filter(|item| item.id.starts_with("group:")).count(), 1, "{size:?}");
+        assert!(picture.item("consumer:A").is_some(), "{size:?}");
         let mut actions = picture.controls.iter().flat_map(|control| control.actions());
         assert!(actions.any(|action| *action == Action::View(ViewChange::Focus("billing".to_owned()))));
     }

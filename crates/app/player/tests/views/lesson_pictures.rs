@@ -25,7 +25,7 @@ fn the_buffer_keeps_its_chart_beside_the_previous_result() {
 #[test]
 fn a_countdown_leaves_the_barrier_closed() {
     let picture = drawn("eager-rebalance", "release-it", LAPTOP);
-    let [barrier, countdown] = ["barrier", "plate:poll:B"].map(|id| picture.item(id).expect(id).bounds());
+    let [barrier, countdown] = ["barrier:analytics", "countdown:poll:B"].map(|id| picture.item(id).expect(id).bounds());
     assert!(!barrier.overlaps(countdown));
 }
 

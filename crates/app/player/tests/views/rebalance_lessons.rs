@@ -1,6 +1,6 @@
-//! Tests that a picture of a rebalance draws only the change that its step describes, and explains each stripe once.
+//! Tests that a picture of a rebalance draws only the change that its step describes.
 
-use picture::{Picture, Swatch};
+use picture::Picture;
 
 use crate::group::{Shown, words};
 use crate::support::{LAPTOP, at_step, reviewed, solved};
@@ -13,19 +13,13 @@ fn says(picture: &Picture, phrase: &str) -> bool {
     words(picture).iter().any(|line| line.contains(phrase))
 }
 
-/// The labels that the page's legend has for stripes.
-fn stripe_labels(picture: &Picture) -> Vec<&str> {
-    let stripes = picture.legend.iter().filter(|entry| entry.swatch == Swatch::Hatched);
-    stripes.map(|entry| entry.label.as_str()).collect()
-}
-
 #[test]
-fn stripes_are_explained_by_only_one_legend() {
+fn pauses_are_explained_in_the_picture() {
     let timeline = drawn("static-membership", "there-and-back");
     assert!(says(&timeline, "Owner loads its state"));
-    assert_eq!(stripe_labels(&timeline), [""; 0]);
-    assert_eq!(stripe_labels(&drawn("eager-rebalance", "all-stop")), ["No owner, or still loading"]);
-    assert_eq!(stripe_labels(&drawn("sticky-moves-less", "needless")), ["No owner"]);
+    assert!(timeline.legend.iter().all(|entry| entry.swatch != picture::Swatch::Hatched));
+    let history = drawn("eager-rebalance", "all-stop");
+    assert!(says(&history, "Without an owner") && history.legend.is_empty(), "{:?}", words(&history));
 }
 
 #[test]

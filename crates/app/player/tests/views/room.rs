@@ -96,10 +96,9 @@ fn a_growing_system_gives_up_size_before_it_folds() {
 }
 
 #[test]
-fn the_groups_tab_has_the_coordinator_and_the_history() {
+fn the_groups_tab_gains_no_layer_from_spare_room() {
     for size in [LAPTOP, MONITOR] {
-        let layers = room(&playground(View::Group, size)).layers;
-        assert_eq!(layers.as_deref().map(|layers| layers.join(" ")).as_deref(), Some("heartbeats history"), "{size:?}");
+        assert_eq!(room(&playground(View::Group, size)).layers, Some(Vec::new()), "{size:?}");
     }
 }
 
@@ -291,9 +290,8 @@ fn on_a_slide_a_sequence_gives_up_its_margins_before_its_rows_and_labels() {
 #[test]
 fn on_a_slide_the_count_of_differing_owners_takes_no_height_from_the_tiles() {
     let picture = gallery_slide("Two assignors compared", 270.0);
-    assert!(says(&picture, "3 of 6") && says(&picture, "from A") && says(&picture, "from B"));
-    assert!(says(&picture, "0: from A"));
-    assert!(picture.item("footer").is_none() && picture.item("topic-key").is_none());
+    assert!(says(&picture, "3 of 6"));
+    assert_eq!(picture.items.iter().filter(|item| item.id.contains("/partition:")).count(), 12);
 }
 
 #[test]

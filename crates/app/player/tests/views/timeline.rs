@@ -2,7 +2,7 @@
 
 use course::{Recording, Settings};
 use engine::{Duration, Scenario, Time};
-use picture::{Action, Picture, Shape, Size, ViewChange, check};
+use picture::{Action, Picture, Size, ViewChange, check};
 use player::figures::Still;
 use player::{FORMATS, Player};
 use views::View;
@@ -22,10 +22,13 @@ fn compare(name: &str, sides: &str, millis: u64) -> (Vec<Scenario>, Player) {
     (runs, player)
 }
 
-/// How much of a row is red, in pixels.
-fn red_width(picture: &Picture, row: &str) -> f32 {
-    let parts = picture.item(row).expect("the row exists").parts.iter();
-    parts.filter(|part| matches!(part.shape, Shape::Hatch(..))).map(|part| part.bounds().width).sum()
+/// How much of a row has no owner, in pixels. Each such pause has a dashed edge, which a short one hides.
+fn stopped_width(picture: &Picture, row: &str) -> f32 {
+    let pairs = picture.item(row).expect("the row exists").parts.windows(2);
+    pairs
+        .filter(|pair| pair[1].stroke.is_some_and(|it| it.dash == picture::Dash::Dashed))
+        .map(|pair| pair[0].bounds().width)
+        .sum()
 }
 
 /// The three protocols after a join and a departure, with both changes on the axis.
@@ -139,20 +142,20 @@ fn runs_are_titled_by_what_differs() {
 }
 
 #[test]
-fn red_grows_steadily_and_shows_nothing_in_advance() {
+fn a_pause_grows_steadily_and_shows_nothing_in_advance() {
     let (mut runner, mut player) = at_step("protocol-race", "lineup");
     // With all layers, the axis holds still.
     runner
         .perform(&mut player, &Action::View(ViewChange::Show(views::DETAILS.into(), "on".into())))
         .expect("it is offered");
     let before = player.picture(LAPTOP).expect("the view draws");
-    assert_eq!(red_width(&before, "bars2:orders-2"), 0.0);
+    assert_eq!(stopped_width(&before, "bars2:orders-2"), 0.0);
     assert!(words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"B".to_owned()));
     assert!(words(&before).contains(&"No owner".to_owned()));
     runner.answer(&mut player, "quickest", None);
     runner.advance(&mut player);
     let mut widths: Vec<f32> =
-        frames(&mut player, LAPTOP).iter().map(|frame| red_width(frame, "bars2:orders-2")).collect();
+        frames(&mut player, LAPTOP).iter().map(|frame| stopped_width(frame, "bars2:orders-2")).collect();
     widths.dedup();
     assert!(widths.len() > 10 && widths.windows(2).all(|pair| pair[1] > pair[0] - 0.01), "{widths:?}");
 }
@@ -202,7 +205,10 @@ fn a_longer_stop_is_never_narrower_in_any_run() {
     let still = Still::new(text, None, None).expect("a valid figure");
     for width in [341.0, 640.0, 960.0] {
         let picture = still.picture(width, None);
-        assert!(red_width(&picture, "bars2:orders-2") > 3.0 * red_width(&picture, "bars1:orders-2"), "0.9 s and 8 ms");
+        assert!(
+            stopped_width(&picture, "bars2:orders-2") > 3.0 * stopped_width(&picture, "bars1:orders-2"),
+            "0.9 s and 8 ms"
+        );
         let mut stops = Vec::from_iter(
             picture.items.iter().filter_map(|it| Some((it.duration_micros?, it.parts[0].bounds().width))),
         );

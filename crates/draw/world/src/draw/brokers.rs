@@ -3,8 +3,9 @@
 use parts::{client, tag};
 use picture::{Align, Area, Color, Font, Item, Part, Picture, Tone};
 
-use super::clients::{draw_tags, draw_wait};
+use super::clients::draw_wait;
 use super::notes::{self, Hidden};
+use super::tags::draw_tags;
 use super::topics::place_controls;
 use crate::plan::brokers::{self, RACK_TITLE, TWO_LINES};
 use crate::{Broker, Plan, World};
@@ -71,7 +72,7 @@ fn draw_broker(picture: &mut Picture, broker: &Broker, area: Area) {
     let room = if has_two_lines { below } else { Area { width: line.right() - rest.x - 4.0, ..rest }.moved(4.0, 0.0) };
     if let Some(wait) = broker.wait.as_ref().filter(|_| room.width >= 56.0) {
         let (ring, words) = room.split_left(16.0, 4.0);
-        draw_wait(picture, wait, client::ring(ring.center(), 6.0, wait.left), words, Align::Start);
+        draw_wait(picture, wait, client::ring(ring.center(), 6.0, wait.left).into(), words, Align::Start);
     } else if tags_width <= room.width + 4.0 || room.width >= 120.0 {
         let row = Area::around(room.center(), room.width, tag::LOW);
         draw_tags(picture, &broker.tags, row, tag::LOW, Align::Start, &broker.item.id);

@@ -1,44 +1,47 @@
 //! Draws clients with their words, tags and buttons, and the frames of their groups.
 
-use ordering::Order;
-use parts::{Status, client, tag, wire};
-use picture::{Align, Area, ButtonStyle, Control, ControlKind, Font, Item, Part, Picture, Text, Tone, curve, font};
+use super::tags::{draw_arrows, draw_tags};
+use parts::{Status, client};
+use picture::{Align, Area, ButtonStyle, Control, ControlKind, Font, Item, Part, Picture, Text, Tone, font};
 
 use super::notes::{self, Hidden};
 use super::topics::place_controls;
 use crate::plan::block::{Block, GAP, NAME, Side};
 use crate::plan::crowd::{Crowd, PlacedClient, PlacedGroup};
-use crate::{Client, Plan, Tag, Wait};
+use crate::{Client, Group, Wait, World};
 
-/// The room for the number of tags that do not fit.
-const COUNT_WIDTH: f32 = 26.0;
-
-pub fn draw(picture: &mut Picture, plan: &Plan<'_>, crowd: &Crowd<'_>) {
+pub fn draw(picture: &mut Picture, world: &World, crowd: &Crowd<'_>) {
     let mut previous = None;
     for placed in &crowd.clients {
         if previous.replace(placed.group) != Some(placed.group) {
             let frame = crowd.frames.iter().find(|frame| frame.group == placed.group);
-            draw_group(picture, plan, placed, frame);
+            draw_group(picture, world, placed, frame);
         }
         draw_client(picture, placed);
     }
-    for target in crowd.clients.iter().flat_map(|placed| &placed.client.tags) {
-        arrow(picture, target).into_iter().for_each(|arrow| picture.add(arrow));
-    }
+    draw_arrows(picture, crowd.clients.iter().flat_map(|placed| &placed.client.tags), false);
     if let Some(area) = crowd.note {
-        let note = hidden_clients(picture, plan, crowd, area);
+        let note = hidden_clients(picture, world, crowd, area);
         picture.add(note);
     }
 }
 
-fn draw_group(picture: &mut Picture, plan: &Plan<'_>, first: &PlacedClient<'_>, placed: Option<&PlacedGroup>) {
-    let group = &plan.world.groups[first.group];
-    let Some((item, frame)) = &group.frame else { return };
+fn draw_group(picture: &mut Picture, world: &World, first: &PlacedClient<'_>, placed: Option<&PlacedGroup>) {
+    let group = &world.groups[first.group];
+    let Some((item, _)) = &group.frame else { return };
     let is_visible = group.members.iter().any(|member| member.state.is_some());
-    let Some(placed) = placed.filter(|_| is_visible) else {
-        let area = placed.map_or(first.block.area, |placed| placed.area);
-        return picture.add(Item { click: None, ..item.clone() }.with(Part::rect(area, 12.0)));
-    };
+    match placed.filter(|_| is_visible) {
+        Some(placed) => draw_frame(picture, group, placed),
+        None => {
+            let area = placed.map_or(first.block.area, |placed| placed.area);
+            picture.add(Item { click: None, ..item.clone() }.with(Part::rect(area, 12.0)));
+        }
+    }
+}
+
+/// Draws the frame of a group, and the button that adds a member.
+pub fn draw_frame(picture: &mut Picture, group: &Group, placed: &PlacedGroup) {
+    let Some((item, frame)) = &group.frame else { return };
 
     // The button gives up its word before the group gives up its name.
     let mut line = placed.header;
@@ -73,7 +76,7 @@ fn aligned(font: Font, line: Area, wordings: &[String], align: Align) -> Text {
     Text { align, ..font.fit(line.at(x, 0.5), wordings, line.width) }
 }
 
-fn draw_client(picture: &mut Picture, placed: &PlacedClient<'_>) {
+pub fn draw_client(picture: &mut Picture, placed: &PlacedClient<'_>) {
     let own = placed.client;
     let block = &closed_up(&placed.block, own);
     let mut body = Part::rect(block.area, if block.is_card { block.radius + 10.0 } else { 12.0 });
@@ -82,7 +85,13 @@ fn draw_client(picture: &mut Picture, placed: &PlacedClient<'_>) {
         body = body.fill(Tone::Panel).stroke(Tone::Line, 1.25);
     }
     let mut item = own.item.clone().with(body);
-    item = item.with_all(client::avatar(&own.face, block.center, block.radius, state, own.wait.is_some()));
+    item = item.with_all(client::avatar(
+        &own.face,
+        block.center,
+        block.radius,
+        state,
+        own.wait.as_ref().map(|wait| wait.left),
+    ));
 
     // Without room above a dial, its calculation takes the place of a status.
     let has_caption = block.side == Side::Below;
@@ -96,6 +105,9 @@ fn draw_client(picture: &mut Picture, placed: &PlacedClient<'_>) {
     let shows_tags = block.tags.height > 0.0 && !(shares_line && is_urgent);
     let shows_status = own.wait.is_none() && !(shares_line && shows_tags && !own.tags.is_empty());
     let status = status.filter(|_| shows_status);
+    if !shows_tags {
+        item.names.extend(own.tags.iter().flat_map(|tag| tag.item.names.iter().cloned()));
+    }
     if own.has_name() {
         item = item.with_all(name(&own.name, block));
     }
@@ -106,7 +118,7 @@ fn draw_client(picture: &mut Picture, placed: &PlacedClient<'_>) {
         picture.add(Item::new(format!("selected:{}", own.item.id)).with(ring).cause());
     }
     if let Some(wait) = &own.wait {
-        draw_wait(picture, wait, client::ring(block.center, block.radius, wait.left), block.status, block.align());
+        draw_wait(picture, wait, vec![Part::circle(block.center, block.radius)], block.status, block.align());
     }
     if shows_tags {
         draw_tags(picture, &own.tags, block.tags, block.tag_height, block.align(), &own.item.id);
@@ -133,6 +145,8 @@ fn closed_up(block: &Block, client: &Client) -> Block {
         } else {
             block.tags.y + if has_name { -GAP } else { 2.0 }
         };
+    } else if block.tags.height > block.tag_height && block.held.height == 0.0 && is_one_row(client, &block) {
+        block.status.y = block.tags.y + block.tag_height;
     } else if is_silent && block.tags.height == 0.0 {
         let shift = block.status.height / 2.0 - 2.0;
         block.held.y -= shift;
@@ -140,6 +154,11 @@ fn closed_up(block: &Block, client: &Client) -> Block {
         block.name.y = if holds { block.name.y + shift } else { block.center.y - block.name.height / 2.0 };
     }
     block
+}
+
+fn is_one_row(client: &Client, block: &Block) -> bool {
+    let widths = client.tags.iter().map(|own| parts::tag::width(&own.wordings[0], block.tag_height) + GAP);
+    widths.sum::<f32>() - GAP <= block.tags.width
 }
 
 /// A name on one line, or on two if it has them.
@@ -181,8 +200,8 @@ fn status_lines(status: &Status, block: &Block) -> Vec<Text> {
     lines.into_iter().enumerate().map(|entry| line(entry).tone(status.tone)).collect()
 }
 
-/// Draws a countdown: its ring, and in a line its words and its button.
-pub fn draw_wait(picture: &mut Picture, wait: &Wait, ring: [Part; 2], area: Area, align: Align) {
+/// Draws a countdown: its ring or the place of that, and in a line its words and its button.
+pub fn draw_wait(picture: &mut Picture, wait: &Wait, ring: Vec<Part>, area: Area, align: Align) {
     let mut line = Area { height: area.height.min(24.0), ..area };
     let shortest = Font::SMALL_BOLD.widest(wait.wordings.last());
     if let Some(skip) = &wait.skip {
@@ -193,77 +212,9 @@ pub fn draw_wait(picture: &mut Picture, wait: &Wait, ring: [Part; 2], area: Area
     picture.add(wait.item.clone().with_all(ring).with_all(words).counting());
 }
 
-/// Lays out as many tags as fit in rows, and counts the others. Their names are shortened together.
-pub fn draw_tags(picture: &mut Picture, tags: &[Tag], area: Area, height: f32, align: Align, owner: &str) {
-    let mut tags = Vec::from_iter(tags);
-    let rows = (((area.height + GAP) / (height + GAP) + 0.01) as usize).max(1);
-    let name = |own: &Tag, wording: usize| own.wordings[wording.min(own.wordings.len() - 1)].clone();
-    let lay_out = |tags: &[&Tag], wording: usize, kept: f32| {
-        let mut places: Vec<Area> = Vec::new();
-        let mut row = 0;
-        let mut left = 0.0;
-        for own in tags {
-            let width = tag::width(&name(own, wording), height);
-            if left + width > area.width + 0.5 && row + 1 < rows {
-                row += 1;
-                left = 0.0;
-            }
-            if left + width + if row + 1 == rows { kept } else { 0.0 } > area.width + 0.5 {
-                break;
-            }
-            places.push(Area::new(area.x + left, area.y + (height + GAP) * row as f32, width, height));
-            left += width + GAP;
-        }
-        places
-    };
-    let last = tags.iter().map(|own| own.wordings.len() - 1).max().unwrap_or(0);
-    let wording = (0..last).find(|wording| lay_out(&tags, *wording, 0.0).len() == tags.len()).unwrap_or(last);
-    let mut places = lay_out(&tags, wording, 0.0);
-    if places.len() < tags.len() {
-        // Those that are changing owners must stay in sight.
-        tags.order_by_key(|own| u16::from(!own.state.is_changing()));
-        places = lay_out(&tags, wording, COUNT_WIDTH + GAP);
-    }
-
-    let hidden = tags.len() - places.len();
-    let end = places.iter().map(|place| place.right()).fold(area.x, f32::max);
-    let shift = if align == Align::Middle && hidden == 0 { (area.right() - end) / 2.0 } else { 0.0 };
-    for (own, place) in tags.iter().zip(&places) {
-        picture.add(own.item.clone().with_all(tag::parts(place.moved(shift, 0.0), &name(own, wording), own.state)));
-    }
-    if hidden > 0 {
-        let start = places
-            .last()
-            .map_or(area.at(0.0, 0.0).offset(0.0, height / 2.0), |last| last.at(1.0, 0.5).offset(GAP, 0.0));
-        let count = Font::SMALL.whole(start, &[format!("+{hidden}")], area.right() - start.x);
-        picture.add(
-            Item::new(format!("more-tiles:{owner}"))
-                .with(Part::rect(area.inset(-2.0, -2.0), 0.0))
-                .with_all(count.map(Text::dim)),
-        );
-    }
-}
-
-/// The dotted arrow from a tag that is to move to the place that waits for it.
-fn arrow(picture: &Picture, target: &Tag) -> Option<Item> {
-    let from = picture.item(target.source.as_ref()?)?.body()?;
-    let to = picture.item(&target.item.id)?.body()?;
-    let points = if (from.y - to.y).abs() < from.height {
-        wire::hop(from.at(0.5, 1.0), to.at(0.5, 1.0).offset(0.0, 2.0), -12.0)
-    } else {
-        let ends = [from, to].map(|tag| tag.at(1.0, 0.5).offset(3.0, 0.0));
-        let turn = (ends[0].x.max(ends[1].x) + 22.0).min(picture.size.width - 2.0);
-        let [first, second] = ends.map(|end| picture::point(turn, end.y));
-        curve([ends[0], first, second, ends[1]])
-    };
-    Some(
-        Item::new(format!("handover:{}", target.item.id)).with_all(wire::moving(points, Tone::Accent.into())).guiding(),
-    )
-}
-
-fn hidden_clients(picture: &Picture, plan: &Plan<'_>, crowd: &Crowd<'_>, area: Area) -> Item {
+fn hidden_clients(picture: &Picture, world: &World, crowd: &Crowd<'_>, area: Area) -> Item {
     // A click goes on from the client that has the focus.
-    let groups = &plan.world.groups;
+    let groups = &world.groups;
     let focused = crowd.clients.iter().find(|placed| placed.client.rank == Some(0)).map(|placed| {
         (placed.group, groups[placed.group].members.iter().take_while(|it| !std::ptr::eq(*it, placed.client)).count())
     });

@@ -18,6 +18,8 @@ const MENU_WIDTH: f32 = 92.0;
 const MAIN_BUTTON_WIDTH: f32 = 66.0;
 /// A status is worth reading from this width on.
 const STATUS_WIDTH: f32 = 92.0;
+/// The room for a pair of buttons at the end of a member's row.
+const BUTTONS_BESIDE: f32 = 132.0;
 
 /// How much room the clients of a column or a strip take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -102,10 +104,21 @@ pub fn least_width(group: &Group, density: Density) -> f32 {
     2.0 * radius(density, Side::Right) + 10.0 + if density >= Density::Tight { name + below } else { name.max(below) }
 }
 
+/// How many tags a member would like to have in one row.
+fn tags_across(group: &Group) -> f32 {
+    group.tag_count.min(if group.is_subject { 4 } else { 3 }) as f32
+}
+
+/// The width that the buttons take beside the words of a member. Only a picture's subject has them there.
+fn buttons_beside(group: &Group) -> f32 {
+    let has_buttons = group.members.iter().any(|member| !member.buttons.is_empty());
+    if group.is_subject && has_buttons { BUTTONS_BESIDE } else { 0.0 }
+}
+
 /// The width that the members of a group would like to have.
 pub fn natural_width(group: &Group, density: Density, side: Side) -> f32 {
     let name = name_width(group);
-    let tags = (tag::width(&group.widest_tag, tag_height(density)) + GAP) * group.tag_count.min(3) as f32;
+    let tags = (tag::width(&group.widest_tag, tag_height(density)) + GAP) * tags_across(group);
     let held = (HELD.width + GAP) * group.held_count as f32;
     let status = (Font::SMALL.width(&group.widest_status) + 2.0).clamp(STATUS_WIDTH, 2.0 * STATUS_WIDTH);
     let buttons = group.members.iter().flat_map(|member| member.buttons.iter().take(2));
@@ -131,7 +144,7 @@ pub fn natural_width(group: &Group, density: Density, side: Side) -> f32 {
     let words = if density >= Density::Tight { name + tags.max(in_line) } else { name.max(tags) };
     let buttons = (widest_button + if count > 1 { 76.0 } else { 0.0 }).max(in_one_row(4));
     let waiting = if side == Side::Right { waiting_size(group, density).width } else { 0.0 };
-    (2.0 * radius(density, side) + 10.0 + words.max(held).max(status) + waiting).max(buttons)
+    (2.0 * radius(density, side) + 10.0 + words.max(held).max(status) + waiting + buttons_beside(group)).max(buttons)
 }
 
 impl Client {
@@ -194,6 +207,14 @@ impl Form<'_> {
         };
         let margin = if self.is_card { 8.0 } else { 0.0 };
         let inner = Area::new(margin, margin, self.width - 2.0 * margin, 0.0);
+        let beside = buttons_beside(self.group);
+        if beside > 0.0 && self.width + STATUS_WIDTH * 0.6 >= natural_width(self.group, self.density, self.side) {
+            let (buttons, words) = inner.split_right(beside, GAP);
+            let bottom = self.sideways(&mut block, words);
+            let start = Area { y: block.center.y - BUTTON / 2.0 - GAP, ..buttons };
+            block.area.height = self.place_buttons(&mut block, client, start).max(bottom);
+            return block;
+        }
         let bottom = match self.side {
             Side::Below => self.upright(&mut block, client),
             _ => self.sideways(&mut block, inner),
@@ -210,7 +231,7 @@ impl Form<'_> {
     fn tags_height(&self, width: f32) -> f32 {
         let height = tag_height(self.density);
         let in_a_row = ((width + GAP) / (tag::width(&self.group.widest_tag, height) + GAP)) as usize;
-        let rows_max = if self.density == Density::Roomy { 2 } else { 1 };
+        let rows_max = if self.density == Density::Roomy || self.group.is_subject { 2 } else { 1 };
         let rows = self.group.tag_count.div_ceil(in_a_row.max(1)).min(rows_max);
         ((height + GAP) * rows as f32 - GAP).max(0.0)
     }
@@ -247,7 +268,7 @@ impl Form<'_> {
         }
         let name = name_width(self.group);
         let one_tag = tag::width(&self.group.widest_tag, block.tag_height) + GAP;
-        let tags = one_tag * self.group.tag_count.min(3) as f32;
+        let tags = one_tag * tags_across(self.group);
 
         // In one line, a status that matters takes the place of the tags.
         if self.density >= Density::Tight {
@@ -302,7 +323,7 @@ impl Form<'_> {
             Density::Least => 0,
         };
         let mut lines = Lines { next: start };
-        let least = |index: usize| if index == 0 { MAIN_BUTTON_WIDTH } else { 0.0 };
+        let least = |index: usize| if index == 0 && !self.group.is_subject { MAIN_BUTTON_WIDTH } else { 0.0 };
         let mut widths =
             client.buttons.iter().enumerate().map(|(index, it)| button_width(it).max(least(index))).peekable();
         for _ in 0..rows_max {
@@ -326,6 +347,7 @@ impl Form<'_> {
                 row.width -= rest;
                 spare = row.width - width;
             }
+            let spare = if self.group.is_subject { 0.0 } else { spare };
             for width in &own {
                 let place;
                 (place, row) = row.split_left(width + spare / own.len() as f32, GAP);

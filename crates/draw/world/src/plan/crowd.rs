@@ -10,6 +10,10 @@ use crate::{Client, Group, World};
 const GAP: f32 = 10.0;
 const PADDING: f32 = 10.0;
 const NOTE: f32 = 24.0;
+/// A strip with more clients gives each only one line.
+const FEW: usize = 12;
+/// The most height that a member gains in a frame that is stretched.
+const STRETCH_MAX: f32 = 64.0;
 /// The height of the button at the foot of a roomy frame.
 const ADDITION: f32 = 28.0;
 /// The narrowest place for a client in a strip, the same for one with buttons or a long name, and the widest.
@@ -90,6 +94,10 @@ impl<'a> Request<'a, '_> {
         group.frame.is_some() && self.density < Density::Bare
     }
 
+    fn gutter(&self, group: &Group) -> f32 {
+        if self.stand == Stand::Strip { 0.0 } else { group.gutter }
+    }
+
     fn form(&self, group: &'a Group, width: f32) -> Form<'a> {
         let is_alone = !self.is_framed(group);
         let side = match self.stand {
@@ -110,7 +118,7 @@ impl<'a> Request<'a, '_> {
             let form = self.form(group, 0.0);
             let own = block::natural_width(group, self.density, form.side);
             match group.frame.as_ref().filter(|_| self.is_framed(group)) {
-                Some((_, frame)) => own.max(frame.title_width() + 48.0) + 2.0 * PADDING,
+                Some((_, frame)) => own.max(frame.title_width() + 48.0) + 2.0 * PADDING + self.gutter(group),
                 None => own + if form.is_card { 24.0 } else { 0.0 },
             }
         };
@@ -137,11 +145,13 @@ impl<'a> Request<'a, '_> {
         let narrowest = if is_wide { CELL_WIDE } else { least.fold(CELL_MIN, f32::max).min(CELL_WIDE + 30.0) };
         let most = if self.stand == Stand::Strip { ((self.width + GAP) / (narrowest + GAP)) as usize } else { 1 };
         let columns = most.min(cells).max(1);
-        let cell = ((self.width + GAP) / columns as f32 - GAP).min(self.natural_width()).min(if cells == 1 {
-            CELL_ALONE
-        } else {
-            CELL_MAX
-        });
+        let is_subject = rosters.iter().any(|(group, _)| self.world.groups[*group].is_subject);
+        let cell_max = match cells {
+            _ if is_subject => self.width,
+            1 => CELL_ALONE,
+            _ => CELL_MAX,
+        };
+        let cell = ((self.width + GAP) / columns as f32 - GAP).min(self.natural_width()).min(cell_max);
         let width = if self.stand == Stand::Strip { self.width } else { cell };
 
         // Each group takes as many cells as it has members, and begins a new line if those are not free.
@@ -187,7 +197,7 @@ impl<'a> Request<'a, '_> {
         } else {
             HEADER
         };
-        let inner = Area::new(padding, header, width - 2.0 * padding, 0.0);
+        let inner = Area::new(padding, header, width - 2.0 * padding - self.gutter(group), 0.0);
         let gap = if is_tight { 2.0 } else { 6.0 };
 
         let mut crowd = Crowd::default();
@@ -223,8 +233,15 @@ impl<'a> Request<'a, '_> {
         let ranked = self.ranked();
         let least = self.place(&ranked[..ranked.len().min(1)]);
         let limit = height.max(least.area.height);
-        let mut crowds = (2..=ranked.len()).rev().map(|count| self.place(&ranked[..count]));
-        crowds.find(|crowd| crowd.area.height <= limit).unwrap_or(least)
+        let all = self.place(&ranked);
+        if all.area.height <= limit {
+            return all;
+        }
+
+        // While there is a note, each further client can only add to the height.
+        let counts = Vec::from_iter(1..ranked.len());
+        let fitting = counts.partition_point(|count| self.place(&ranked[..*count]).area.height <= limit);
+        self.place(&ranked[..fitting.max(1)])
     }
 }
 
@@ -265,6 +282,22 @@ impl<'a> Crowd<'a> {
         }
     }
 
+    /// Moves the members of a single frame apart, until it is as high as `height` or they are far enough apart.
+    pub fn stretch(&mut self, height: f32) {
+        let [frame] = &mut self.frames[..] else { return };
+        let count = self.clients.len() as f32;
+        let step = ((height - self.area.height) / count).clamp(0.0, STRETCH_MAX);
+        for area in [&mut self.area, &mut frame.area] {
+            area.height += step * count;
+        }
+        frame.addition = frame.addition.map(|area| area.moved(0.0, step * count));
+        self.note = self.note.map(|area| area.moved(0.0, step * count));
+        for (index, placed) in self.clients.iter_mut().enumerate() {
+            placed.block.shift(0.0, step * (index as f32 + 0.5));
+            placed.frame = Some(frame.area);
+        }
+    }
+
     /// The height in the crowd that is to be level with the middle of its topics: that of its avatars.
     pub fn middle(&self) -> f32 {
         match (self.clients.first(), self.clients.last()) {
@@ -272,4 +305,18 @@ impl<'a> Crowd<'a> {
             _ => self.area.center().y,
         }
     }
+}
+
+/// All clients of a world in a strip, at the first density at which they fit. Without any, they are only counted.
+pub fn strip(world: &World, width: f32, height: f32) -> Crowd<'_> {
+    let groups = Vec::from_iter(0..world.groups.len());
+    let request = Request { world, groups: &groups, stand: Stand::Strip, density: Density::Roomy, width };
+    let all = request.ranked();
+    let densities = [Density::Roomy, Density::Compact, Density::Tight].into_iter();
+    let mut densities = densities.filter(|density| all.len() <= FEW || *density == Density::Tight);
+    let whole = |density| Some(Request { density, ..request }.place(&all)).filter(|it| it.area.height <= height);
+    let folded = |density| Some(Request { density, ..request }.fold_to(height)).filter(|it| it.area.height <= height);
+    densities.find_map(whole).or_else(|| folded(Density::Tight)).or_else(|| folded(Density::Least)).unwrap_or_else(
+        || if all.len() > 1 { request.place(&[]) } else { Request { density: Density::Least, ..request }.place(&all) },
+    )
 }

@@ -177,7 +177,12 @@ impl<'a> Draft<'a> {
         // Only one band has clients beside its topics, and they can be as high as it.
         for (index, band) in self.bands.iter().enumerate() {
             let Band::Topics { columns, beside } = band else { continue };
-            let width = (width * if columns.len() > 1 { 0.15 } else { 0.25 }).max(140.0);
+            let share = match columns.len() {
+                _ if world.groups.iter().any(|group| group.is_subject) => 0.43,
+                1 => 0.25,
+                _ => 0.15,
+            };
+            let width = (width * share).max(140.0);
             let column = |(place, groups): (usize, &Vec<usize>)| {
                 let stand = match place {
                     0 => Stand::First,
@@ -333,6 +338,7 @@ impl<'a> Draft<'a> {
             style: self.style,
             stack,
             has_dials: self.has_dials,
+            is_whole: self.losses() == 0,
             brokers: section(page.bottom(), self.brokers),
             footer: section(page.bottom() - self.brokers - footer_rise, self.footer),
             crowds: self.crowds.into_iter().flatten().collect(),
@@ -366,8 +372,15 @@ impl<'a> Draft<'a> {
         let lanes = stack.topics[first_topic..].iter().map(|topic| topic.lanes).reduce(Area::union).unwrap_or(area);
         let lowest = if self.bands.len() == 1 { self.page().y + self.room() } else { area.bottom() };
         let highest = if self.bands.len() == 1 { self.page().y } else { area.y };
+        let frames = stack.topics[first_topic..].iter().map(|topic| topic.frame).reduce(Area::union).unwrap_or(area);
         for (crowd, left) in self.crowds[band].iter_mut().zip(lefts) {
-            let top = (lanes.center().y - crowd.middle()).min(lowest - crowd.area.height).max(highest);
+            // The subject of a picture stands beside the topics as their equal.
+            let is_subject = crowd.frames.iter().any(|frame| self.world.groups[frame.group].is_subject);
+            if is_subject {
+                crowd.stretch(frames.height);
+            }
+            let middle = if is_subject { frames } else { lanes }.center().y;
+            let top = (middle - crowd.middle()).min(lowest - crowd.area.height).max(highest);
             crowd.shift(left, top);
         }
     }

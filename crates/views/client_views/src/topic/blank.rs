@@ -106,7 +106,7 @@ fn empty_flow(input: &Input<'_>) -> Picture {
         let shape = Area::around(top.center(), width, top.height);
         let parts = match missing {
             Missing::Topic => vec![lane::track(shape, lane::State::Offline)],
-            _ => client::avatar(&Face::default(), shape.center(), RADIUS, State::Absent, false),
+            _ => client::avatar(&Face::default(), shape.center(), RADIUS, State::Absent, None),
         };
         let way = previous
             .replace(shape)

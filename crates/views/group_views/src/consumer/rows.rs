@@ -194,7 +194,7 @@ impl<'a> Rows<'a> {
         line = Area::around(line.center(), line.width, line.height.min(24.0));
 
         // A countdown takes the place of the status if both do not fit. A consumer without either says when it commits.
-        let wait = timers::wait(model, member).map(|wait| flow::waits::countdown(&model.input, &wait));
+        let wait = timers::wait(model, member).map(|wait| wait.described(&model.input));
         let (wordings, tone) = status::of(model, member);
         let room = if wait.is_some() { line.width - 200.0 } else { line.width };
         let words = Font::SMALL_BOLD.whole(line.at(0.0, 0.5), &wordings, room);
@@ -207,7 +207,7 @@ impl<'a> Rows<'a> {
         let state = client.and_then(|client| client.state).unwrap_or(client::State::Absent);
         let item = Item::new(&id)
             .with(Frame::default().outline(frame))
-            .with_all(client::avatar(&face, center, radius, state, wait.is_some()))
+            .with_all(client::avatar(&face, center, radius, state, wait.as_ref().map(|wait| wait.left)))
             .with(name)
             .with_all(words.map(|words| words.tone(tone)));
         let label = tr!("{heading}. {detail}", heading = member.title, detail = wordings[0]);
@@ -220,7 +220,7 @@ impl<'a> Rows<'a> {
         }
         picture.add(if item.menu.is_empty() { item } else { item.selectable() });
         match &wait {
-            Some(wait) => world::draw_wait(picture, wait, client::ring(center, radius, wait.left), line, Align::Start),
+            Some(wait) => world::draw_wait(picture, wait, vec![Part::circle(center, radius)], line, Align::Start),
             None if member.state.is_alive() && member.client.is_some() => {
                 picture.add(timers::commit(model, member, line, self.is_inline).inside(&id));
             }

@@ -1,47 +1,38 @@
-//! The picture of the assignment lab: the group view's cards and tiles, with a lane for each assignor and no clock.
+//! The picture of the assignment lab: a frame for each assignor, with the members and their tags, and no clock.
 //!
 //! Items have the ids of the group view after `runN/`, where N is the assignor's place in [`Assignor::ALL`] plus one,
-//! so tiles travel from one step of a history to the next.
+//! so tags travel from one step of a history to the next.
 
 use assignlab::{Assignor, Outcome, Settings, Step, TopicPartition};
-use ordering::Order;
-use picture::{Area, Item, ItemId, Part, Picture, Size, Tone, marks};
-use viewkit::{Font, gap};
+use parts::client::State;
+use parts::frame::Frame;
+use parts::{Face, Status, tag};
+use picture::{Item, ItemId, Picture, Size, Tone, marks};
+use viewkit::gap;
+use world::{AssignedTopic, Assignment, Client, Group, Tag, World};
 
-use super::arrangement::{Demand, Frame, Grid, TILE};
-use super::cards::{self, Card};
-use super::status::Status;
-use super::tiles::{self, Look, TileLabel};
-use super::{lanes, rows, tally};
-use crate::ownership::{Roster, topics};
+use super::{rows, sides};
+use crate::ownership::Roster;
 
 /// The assignors that one picture compares.
 pub const LANES_MAX: usize = 4;
-/// The least height of a lane: its title and one row of cards.
-const LANE_HEIGHT_MIN: f32 = 56.0;
-/// Up to this many consumers keep their card through the whole history, so that the layout does not shift.
+/// The least height of a frame: its title and one line of members.
+const HEIGHT_MIN: f32 = 60.0;
+/// Frames stand next to each other if each gets this width.
+const BESIDE_FROM: f32 = 400.0;
+/// Up to this many consumers keep their row through the whole history, so that the layout does not shift.
 const RESERVED_MAX: usize = 5;
+/// The most consumers that are drawn. The others are counted.
+const DRAWN_MAX: usize = 48;
 /// Partitions, or consumers' counts, that are listed before they are summed up.
 const LISTED_MAX: usize = 4;
 
-/// The place of a card, which is the same in every lane.
-struct CardPosition<'a> {
-    label: &'a str,
-    /// `None` if the consumer is not in the group at this step.
-    member: Option<usize>,
-    /// The card holds the partitions that no consumer subscribes to.
-    is_unassigned: bool,
-    tone: Tone,
-}
-
 /// One assignor's result at the current step.
-struct Lane<'a> {
+struct Side<'a> {
     settings: &'a Settings,
     step: &'a Step,
     assignor: Assignor,
     outcome: &'a Outcome,
-    /// What stands for each topic on a small tile.
-    prefixes: &'a [String],
 }
 
 /// Draws the current step for the first [`LANES_MAX`] of `assignors`.
@@ -49,91 +40,149 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
     if assignors.is_empty() {
         return marks::notice(size, "No assignor is selected", "Choose one in the comparison below.", None);
     }
-
-    // Collect each assignor's result at the current step.
     let step = settings.history.step();
-    let topics: Vec<&str> = step.plan.topics.iter().map(|topic| &*topic.name).collect();
-    let prefixes = topics::prefixes(&topics);
-    let lane = |&assignor| Lane { settings, step, assignor, outcome: step.outcome(assignor), prefixes: &prefixes };
-    let lanes: Vec<Lane<'_>> = assignors.iter().take(LANES_MAX).map(lane).collect();
-    let sentence = |lane: &Lane<'_>| format!("{}: {}.", lane.assignor.title(), lane.results()[0]);
-    let summary = lanes.iter().map(sentence).collect::<Vec<_>>().join(" ");
+    let side = |&assignor| Side { settings, step, assignor, outcome: step.outcome(assignor) };
+    let sides = Vec::from_iter(assignors.iter().take(LANES_MAX).map(side));
+    let sentence = |side: &Side<'_>| format!("{}: {}.", side.assignor.title(), side.results()[0]);
+    let summary = Vec::from_iter(sides.iter().map(sentence)).join(" ");
 
-    // Show a notice instead if there are no cards, or no room for them.
-    let positions = positions(settings, &lanes);
-    let (footer, all) = rows::within_margins(size).split_bottom(21.0, 3.0);
-    if positions.is_empty() {
+    // Show a notice instead if there is nothing to draw, or no room for it.
+    let ids = settings.history.ids();
+    let labels =
+        Vec::from_iter(ids.iter().copied().filter(|id| step.plan.member(id).is_some() || ids.len() <= RESERVED_MAX));
+    let all = rows::within_margins(size);
+    let columns = if all.width >= 2.0 * BESIDE_FROM { sides.len().min(2) } else { 1 };
+    let lines = sides.len().div_ceil(columns);
+    if labels.is_empty() && sides[0].outcome.unassigned(&step.plan).is_empty() {
         return marks::notice(size, "The group is empty", "Add a consumer and a topic.", None);
     }
-    if size.width < 280.0 || all.height < LANE_HEIGHT_MIN * lanes.len() as f32 {
+    if size.width < 280.0 || all.height < HEIGHT_MIN * lines as f32 {
         return marks::notice(size, "Partition assignments", &summary, None);
     }
 
-    // Arrange the cards once for all lanes, so that a consumer has the same place in each.
-    let counts = lanes.iter().flat_map(|lane| positions.iter().map(|position| lane.held(position).len()));
-    let count = positions.len();
-    let capacity = counts.clone().fold(1, usize::max);
-    let item_count = counts.sum::<usize>() + count * lanes.len();
-    let name_width = Font::BODY_BOLD.widest(positions.iter().map(|position| position.label));
-    let demand =
-        Demand { count, capacity, reserved: capacity, item_count, tile: TILE, name_width, ..Demand::default() };
-    let title = if size.is_narrow() { 24.0 } else { 29.0 };
-    let zone = |index: usize| all.row(index, lanes.len(), gap::SMALL).split_top(title, 0.0).1;
-    let arranged = demand.arrange(zone(0));
-
-    // Draw each lane separately, and merge it under a prefix that identifies its assignor.
+    // Each side is merged under a prefix that identifies its assignor.
     let mut picture = Picture { summary, ..Picture::new(size) };
-    for (index, lane) in lanes.iter().enumerate() {
-        let frame = |card: usize| demand.frame(arranged.style, arranged.cards.place(zone(index), card));
+    for (index, side) in sides.iter().enumerate() {
+        let area = all.row(index / columns, lines, gap::LARGE).column(index % columns, columns, gap::LARGE);
         let mut drawn = Picture::new(size);
-        lane.add_title(&mut drawn, Area { y: frame(0).card.y - title, height: title, ..all });
-        for (card, position) in positions.iter().enumerate() {
-            lane.add_card(&mut drawn, position, frame(card), arranged.slots);
-        }
-        let place = Assignor::ALL.iter().position(|assignor| *assignor == lane.assignor).unwrap_or(index);
-        lanes::merge(&mut picture, drawn, place + 1);
+        side.assignment(&labels).draw(&mut drawn, area);
+        let place = Assignor::ALL.iter().position(|assignor| *assignor == side.assignor).unwrap_or(index);
+        sides::merge(&mut picture, drawn, place + 1);
     }
-
-    // The footer explains the topic abbreviations and the outline of moved tiles.
-    let has_moves = arranged.slots.is_some() && lanes.iter().any(|lane| !lane.outcome.moves.is_empty());
-    picture.add(tally::key(footer, &topics::keyed(&topics, &picture), has_moves));
     picture
 }
 
-fn positions<'a>(settings: &'a Settings, lanes: &[Lane<'_>]) -> Vec<CardPosition<'a>> {
-    let ids = settings.history.ids();
-    let plan = &settings.history.step().plan;
-    let position = |(place, &label): (usize, &&'a str)| CardPosition {
-        label,
-        member: plan.member(label),
-        is_unassigned: false,
-        tone: marks::member_tone(place),
-    };
-    let is_shown = |position: &CardPosition<'_>| position.member.is_some() || ids.len() <= RESERVED_MAX;
-    let has_unassigned = lanes.iter().any(|lane| !lane.outcome.unassigned(plan).is_empty());
-    let unassigned = CardPosition { label: "Not assigned", member: None, is_unassigned: true, tone: Tone::Faint };
-    ids.iter().enumerate().map(position).filter(is_shown).chain(has_unassigned.then_some(unassigned)).collect()
-}
+impl Side<'_> {
+    fn assignment(&self, labels: &[&str]) -> Assignment {
+        let plan = &self.step.plan;
+        let title = self.assignor.title();
+        let item = Item::new("group").label(format!("{title}. {}", self.outcome.sentence(plan)));
+        let tone = if self.outcome.moves.is_empty() { Tone::Dim } else { Tone::Accent };
+        let frame = Frame::new(title, Some(Status { wordings: self.results(), tone, icon: None }));
+        let faces = Face::of_all(labels.iter().copied());
+        let members =
+            labels.iter().zip(faces).enumerate().map(|(index, (label, face))| self.member(label, face, index));
+        let mut group =
+            Group { frame: Some((item, frame)), members: members.collect(), is_subject: true, ..Group::default() };
+        let names = group.members.iter().flat_map(|member| &member.tags).map(|own| &own.wordings[0]);
+        group.widest_tag = names.max_by_key(|name| name.len()).cloned().unwrap_or_default();
 
-impl Lane<'_> {
-    /// The partitions on a card, in the order of its slots. Those that stayed come first, so they mostly keep their
-    /// slot.
-    fn held(&self, position: &CardPosition<'_>) -> Vec<TopicPartition> {
-        let mut held = match position.member {
-            Some(member) => self.outcome.assignment[member].clone(),
-            None if position.is_unassigned => self.outcome.unassigned(&self.step.plan),
-            None => Vec::new(),
+        let unassigned = self.outcome.unassigned(plan).into_iter();
+        Assignment {
+            world: World { groups: vec![group], ..World::default() },
+            topics: (0..plan.topics.len()).map(|topic| self.topic(topic)).collect(),
+            unassigned: unassigned.map(|own| self.tag(own, tag::State::Unowned, "not assigned")).collect(),
+            reserves_unassigned: false,
+            has_notes: false,
+            is_compared: true,
+        }
+    }
+
+    fn topic(&self, place: usize) -> AssignedTopic {
+        let topic = &self.step.plan.topics[place];
+        let count = |held: &Vec<TopicPartition>| held.iter().filter(|own| own.topic as usize == place).count();
+        AssignedTopic {
+            item: Item::new(ItemId::topic(&topic.name)),
+            frame: Frame::new(&topic.name, None),
+            partition_count: topic.partitions as usize,
+            capacity: self.outcome.assignment.iter().map(count).max().unwrap_or(1),
+        }
+    }
+
+    fn member(&self, label: &str, face: Face, index: usize) -> Client {
+        let place = self.step.plan.member(label);
+        let held = place.map_or(&[][..], |place| &self.outcome.assignment[place]);
+        let item = Item::new(ItemId::consumer(label)).inside("group");
+        let mut client = Client::new(item, label, label, face, (index < DRAWN_MAX).then_some(0));
+        client.has_started = true;
+        if client.rank.is_none() {
+            return client;
+        }
+
+        let wordings = self.status(label, held);
+        client.item.label = Some(format!("{}: {}. {}", Roster::title_of(label), self.list(held), wordings[0]));
+        client.state = Some(if place.is_some() { State::Running } else { State::Absent });
+        client.status = Some(Status { wordings, tone: Tone::Dim, icon: None });
+        client.tags = held.iter().map(|own| self.owned(label, *own)).collect();
+        if !self.settings.has_links {
+            let ghost = |own| Tag {
+                item: Item::new(format!("left:{}", self.name(own))),
+                ..self.tag(own, tag::State::Left, "")
+            };
+            client.tags.extend(self.lost(label).into_iter().filter(|own| self.giver(*own) == Some(label)).map(ghost));
+        }
+        client
+    }
+
+    /// "orders-3".
+    fn name(&self, own: TopicPartition) -> String {
+        format!("{}-{}", self.step.plan.topics[own.topic as usize].name, own.partition)
+    }
+
+    fn tag(&self, own: TopicPartition, state: tag::State, words: &str) -> Tag {
+        let name = self.name(own);
+        let item = Item::new(ItemId::partition(&name)).label(format!("{name}, {words}")).floating();
+        Tag { key: (own.topic as usize, own.partition), ..Tag::new(item, vec![self.step.plan.label(own)], state) }
+    }
+
+    /// A tag stands out if it has just moved or, if the settings ask for that, if it breaks co-partitioning.
+    fn owned(&self, label: &str, own: TopicPartition) -> Tag {
+        let first_owner = self.outcome.owners(own).next();
+        let mut namesakes = (0..own.topic).map(|topic| TopicPartition { topic, ..own });
+        let leading = namesakes.find(|other| other.partition < self.step.plan.topics[other.topic as usize].partitions);
+        let is_separated = || leading.is_some_and(|other| self.outcome.owners(other).next() != first_owner);
+        let mut tag = match self.settings.has_links {
+            true if is_separated() => self.tag(own, tag::State::Moved, "separated"),
+            false if self.has_arrived(label, own) => Tag {
+                source: Some(format!("left:{}", self.name(own))),
+                ..self.tag(own, tag::State::Moved, "moved here")
+            },
+            _ => self.tag(own, tag::State::Plain, "assigned"),
         };
-        let rank = |own: TopicPartition| {
-            if self.settings.has_links { own.partition } else { u32::from(self.has_arrived(position, own)) }
-        };
-        held.order_by_key(|&own| (rank(own), own));
-        held
+
+        // In a share group, each consumer of a partition has a tag for it.
+        if first_owner != self.step.plan.member(label) {
+            tag.item.id = format!("{}@{label}", tag.item.id);
+        }
+        tag.item.parent = Some(ItemId::consumer(label).into());
+        tag
+    }
+
+    /// The first consumer that had a partition before it moved in this step.
+    fn giver(&self, own: TopicPartition) -> Option<&str> {
+        self.outcome.move_of(own)?.from.first().map(String::as_str)
     }
 
     /// Whether this consumer took the partition over from another one in this step.
-    fn has_arrived(&self, position: &CardPosition<'_>, own: TopicPartition) -> bool {
-        self.outcome.move_of(own).is_some_and(|moved| moved.from.iter().all(|id| id != position.label))
+    fn has_arrived(&self, label: &str, own: TopicPartition) -> bool {
+        self.outcome.move_of(own).is_some_and(|moved| moved.from.iter().all(|id| id != label))
+    }
+
+    /// The partitions that a consumer has lost in this step.
+    fn lost(&self, label: &str) -> Vec<TopicPartition> {
+        let names = |ids: &[String]| ids.iter().any(|id| id == label);
+        let lost = self.outcome.moves.iter().filter(|moved| names(&moved.from) && !names(&moved.to));
+        lost.map(|moved| moved.partition).collect()
     }
 
     /// "P2 and P5", "12 partitions".
@@ -181,29 +230,17 @@ impl Lane<'_> {
         }
     }
 
-    fn add_title(&self, lane: &mut Picture, line: Area) {
-        let (title, room) = tally::title(lane.size, line, self.assignor.title());
-        lane.add(title.label(format!("{}. {}", self.assignor.title(), self.outcome.sentence(&self.step.plan))));
-        let squares = if self.settings.has_links { 0 } else { self.outcome.moves.len() };
-        lane.add(tally::tally(room, &self.results(), squares));
-    }
-
     /// What the step did to a consumer, from the longest wording to the shortest.
-    fn status(&self, position: &CardPosition<'_>, held: &[TopicPartition]) -> Vec<String> {
-        // Find the partitions that the consumer lost and gained in this step.
-        let names = |ids: &[String]| ids.iter().any(|id| id == position.label);
-        let lost = self.outcome.moves.iter().filter(|moved| names(&moved.from) && !names(&moved.to));
-        let lost: Vec<TopicPartition> = lost.map(|moved| moved.partition).collect();
-        let is_new =
-            |own: &TopicPartition| self.has_arrived(position, *own) || self.outcome.newly_assigned.contains(own);
-        let gained: Vec<TopicPartition> = held.iter().copied().filter(is_new).collect();
+    fn status(&self, label: &str, held: &[TopicPartition]) -> Vec<String> {
+        let lost = self.lost(label);
+        let is_new = |own: &TopicPartition| self.has_arrived(label, *own) || self.outcome.newly_assigned.contains(own);
+        let gained = Vec::from_iter(held.iter().copied().filter(is_new));
 
         // A consumer that is absent or idle says so. Any other reports its losses and gains.
         let one_way = |verb: &str, list: &[TopicPartition]| {
             vec![format!("{verb} {}", self.list(list)), format!("{verb} {}", list.len())]
         };
-        match (position.member, lost.len(), gained.len()) {
-            (None, ..) if position.is_unassigned => vec!["No subscriber".to_owned()],
+        match (self.step.plan.member(label), lost.len(), gained.len()) {
             (None, 0, _) => vec!["Not in the group".to_owned(), "Absent".to_owned()],
             (None, ..) => vec!["Left the group".to_owned(), "Left".to_owned()],
             _ if held.is_empty() => vec!["Idle".to_owned()],
@@ -211,65 +248,10 @@ impl Lane<'_> {
             (_, 0, 0) => vec!["No change".to_owned()],
             (_, 0, _) => one_way("Got", &gained),
             (_, _, 0) => one_way("Lost", &lost),
-            (_, lost_count, count) => {
-                vec![
-                    format!("Lost {}, got {}", self.list(&lost), self.list(&gained)),
-                    format!("Lost {lost_count}, got {count}"),
-                ]
-            }
-        }
-    }
-
-    fn add_card(&self, lane: &mut Picture, position: &CardPosition<'_>, frame: Frame, slots: Option<Grid>) {
-        let held = self.held(position);
-        let label = position.label;
-        let tone = position.member.map(|_| position.tone);
-        let status = Status { wordings: self.status(position, &held), ..Status::default() };
-        let card = Card { label, status: &status, role: None, frame, tone: tone.unwrap_or(Tone::Faint) };
-        let spoken = format!("{}: {}. {}", Roster::title_of(label), self.list(&held), status.wordings[0]);
-        let item = Item::new(ItemId::consumer(label)).with(cards::body(frame.card, tone));
-        let item = card.fill(item, slots.map(|slots| slots.place(frame.slots, 0)), held.len());
-        // A card has to be there before tiles can land on it.
-        lane.add(item.label(spoken).inside("coordinator").cause());
-        slots.into_iter().for_each(|slots| self.add_tiles(lane, position, frame.slots, slots));
-    }
-
-    /// The tiles on a card. If the settings ask for it, a line joins partitions that have the same number.
-    fn add_tiles(&self, lane: &mut Picture, position: &CardPosition<'_>, room: Area, slots: Grid) {
-        let plan = &self.step.plan;
-        let mut previous = None::<(u32, Area)>;
-        for (slot, own) in self.held(position).into_iter().enumerate() {
-            let area = slots.place(room, slot);
-            let topic = own.topic as usize;
-            let partition = engine::event::TopicPartition {
-                topic: plan.topics[topic].name.as_str().into(),
-                partition: own.partition,
-            };
-            let short = format!("{}{}", self.prefixes[topic], own.partition);
-
-            // The tile's style shows whether the partition has just moved.
-            let (look, state) = match position.member {
-                None => (Look::Unassigned, "not assigned"),
-                Some(_) if self.has_arrived(position, own) => (Look::Moved(position.tone), "moved here"),
-                Some(_) => (Look::Owned(position.tone), "assigned"),
-            };
-            let inscription =
-                TileLabel { partition: &partition, name: plan.label(own), short, topic, notes: Vec::new() };
-            let mut tile = tiles::inscribed(&inscription, area, look);
-
-            // In a share group, a partition has a tile on the card of each of its consumers.
-            if self.outcome.owners(own).next() != position.member {
-                tile.id = format!("{}@{}", tile.id, position.label);
-            }
-
-            // Add the line before the tile, so that the tile covers its end.
-            if let Some((_, other)) = previous.filter(|(number, _)| self.settings.has_links && *number == own.partition)
-            {
-                let link = Part::line([other.center(), area.center()], Tone::Ink, (area.height / 6.0).min(6.0));
-                lane.add(Item::new(format!("link:{}", tile.id)).with(link));
-            }
-            lane.add(tile.label(format!("{partition}, {state}")).inside(ItemId::consumer(position.label)));
-            previous = Some((own.partition, area));
+            (_, lost_count, count) => vec![
+                format!("Lost {}, got {}", self.list(&lost), self.list(&gained)),
+                format!("Lost {lost_count}, got {count}"),
+            ],
         }
     }
 }

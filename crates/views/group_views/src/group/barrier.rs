@@ -1,41 +1,37 @@
-//! The synchronization barrier of a classic group: no partition passes it until every member has rejoined.
+//! The synchronization barrier of a classic group: no partition is assigned until every member has rejoined.
 
 use engine::group::{GroupState, GroupType};
 use messages::{tr, trn};
-use picture::{Area, Dash, Icon, Item, Part, Picture, Tone};
-use viewkit::Font;
-use viewkit::labels::Space;
+use parts::Status;
+use parts::client::{self, State};
+use picture::{Dash, Item, Part, Picture, Tone, point};
 
 use super::STATES;
-use super::layout::Layout;
 use super::model::Model;
+use super::seats::Seats;
 
-/// Its label keeps clear of the countdowns in `taken`.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[Area]) {
-    if model.protocol() != GroupType::Classic || !(model.shows(STATES) || model.is_at_barrier()) {
-        return;
-    }
+/// The room in a group's frame for the line, and for the members that wait at it.
+const WIDTH: f32 = 36.0;
+const RADIUS: f32 = 10.0;
 
-    // The barrier is vertical in the narrow layout, and horizontal otherwise.
-    let strip = layout.barrier;
-    let is_closed = model.is_at_barrier();
-    let ends = if layout.is_narrow {
-        [strip.at(0.5, 0.0), strip.at(0.5, 1.0)]
-    } else {
-        [strip.at(0.0, 0.5).offset(2.0, 0.0), strip.at(1.0, 0.5).offset(-2.0, 0.0)]
-    };
-    let item = Item::new("barrier").named("barrier", Tone::Dim).inside("coordinator");
+fn is_asked_for(model: &Model<'_>) -> bool {
+    model.shows(STATES) || model.input.subject.named.iter().any(|name| name == "barrier")
+}
 
-    // An open barrier is only a dotted line.
-    if !is_closed {
-        let line = Part::line(ends, Tone::Wire, 1.5).dash(Dash::Dotted);
-        return picture.add(item.with(line).label(tr!("The barrier is open")).cause());
-    }
+/// The width that the barrier needs at any time.
+pub fn width(model: &Model<'_>) -> f32 {
+    let subject = model.input.subject;
+    let may_close = subject.may_adjust("commands") || model.later_changes().next().is_some();
+    let is_seen = is_asked_for(model) || model.is_at_barrier() || (may_close && !subject.options.is_still);
+    if model.protocol() == GroupType::Classic && is_seen { WIDTH } else { 0.0 }
+}
 
-    // A closed barrier says what it is waiting for.
+/// What a closed barrier waits for.
+pub fn note(model: &Model<'_>) -> Option<Status> {
+    let members = model.group.filter(|_| model.is_at_barrier())?.members.len();
     let awaited = model.awaited();
-    let count = model.group.map_or(0, |group| group.members.len());
-    let wordings = match model.state() {
+    let joined = members.saturating_sub(awaited.len());
+    let [long, short] = match model.state() {
         GroupState::CompletingRebalance => {
             [tr!("Barrier: waiting for the new assignment"), tr!("Barrier: assigning")].map(str::to_owned)
         }
@@ -49,32 +45,44 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
                 "Barrier: waiting for {consumers} to rejoin",
                 consumers = model.roster.list(&awaited)
             ),
-            trn!(
-                joined = count.saturating_sub(awaited.len()),
-                "Barrier: {joined} of {members} joined",
-                "Barrier: {joined} of {members} joined",
-                members = count
-            ),
+            trn!(joined, "Barrier: {joined} of {members} joined", "Barrier: {joined} of {members} joined"),
         ],
     };
-    let item = item.with(Part::line(ends, Tone::Dim, 4.0)).label(&wordings[0]);
+    Some(Status::new(long, Tone::Accent).or(short).or(tr!("Barrier")))
+}
 
-    // The narrow layout has room for only one word.
-    if layout.is_narrow {
-        let word = Font::SMALL_BOLD.text(layout.transit.at(0.5, 1.0).offset(0.0, -8.0), tr!("Barrier"));
-        return picture.add(item.with(word.middle().dim().fit(layout.transit.width)));
+/// Draws the line at the right end of the group's frame. Each member that has rejoined sends its face there, and each
+/// other one has an empty place.
+pub fn draw(picture: &mut Picture, model: &Model<'_>) {
+    let note = note(model);
+    let seats =
+        Seats::of(picture, model, WIDTH).filter(|_| width(model) > 0.0 && (note.is_some() || is_asked_for(model)));
+    let Some(seats) = seats else { return };
+    let item = Item::new(format!("barrier:{}", model.roster.group)).named("barrier", Tone::Ink);
+    let item = item.label(note.as_ref().map_or(tr!("The barrier is open"), |note| &note.wordings[0]));
+
+    // Members that stand side by side leave no room for the line, so the note in the frame's title stands for it.
+    if !seats.is_column {
+        return picture.add(item.with(Part::rect(seats.frame, 12.0)));
     }
+    let x = seats.frame.right() - 12.0;
+    let ends = [point(x, seats.frame.y + 34.0), point(x, seats.bottom())];
+    if note.is_none() {
+        return picture.add(item.with(Part::line(ends, Tone::Wire, 2.0).dash(Dash::Dotted)).cause());
+    }
+    picture.add(item.with(Part::line(ends, Tone::Ink, 4.0)));
 
-    // Put the longest wording that fits on a plate, at the right end of the line or to the left of a countdown.
-    let wordings = [wordings[0].as_str(), &wordings[1], tr!("Barrier")];
-    let plates = wordings.iter().flat_map(|wording| {
-        let width = Font::SMALL_BOLD.width(wording) + 30.0;
-        let ends = [strip.right()].into_iter().chain(taken.iter().map(|area| area.x - 14.0));
-        ends.map(move |end| Area::new(end - width, strip.center().y - 10.5, width, 21.0))
-    });
-    let mut space = Space::new(strip).avoiding(taken.iter().copied()).with_gap(8.0);
-    let Some(plate) = space.place(plates) else { return picture.add(item) };
-    let words = Font::SMALL_BOLD.left(plate.split_left(27.0, 0.0).1, &wordings).tone(Tone::Panel);
-    let lock = Part::icon(Icon::Lock, plate.at(0.0, 0.5).offset(15.0, -0.5), 14.0, Tone::Panel);
-    picture.add(item.with(Part::rect(plate, 10.5).fill(Tone::Dim)).with(lock).with(words));
+    let awaited = model.awaited();
+    for (member, avatar) in seats.members.iter().filter(|(member, _)| member.record.or(member.old_record).is_some()) {
+        let at = point(x - RADIUS - 5.0, avatar.center().y);
+        let name = model.roster.names[member.place];
+        let face = parts::Face { letters: model.roster.initial(member.place), icon: None };
+        picture.add(if awaited.contains(&member.place) {
+            Item::new(format!("awaited:{name}")).with_all(client::avatar(&face, at, RADIUS, State::Absent, None))
+        } else {
+            let joined =
+                Item::new(format!("joined:{name}")).with_all(client::avatar(&face, at, RADIUS, State::Running, None));
+            joined.enters_from(avatar.center()).floating()
+        });
+    }
 }

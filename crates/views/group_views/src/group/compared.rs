@@ -1,14 +1,13 @@
 //! How the owners of a group's partitions differ from those in another run.
-//!
-//! A dashed outline always stands for the other run. The note "from B" on a tile does so only in a picture without a
-//! rebalance of its own, because a rebalance uses the same note for its moves.
 
 use engine::Time;
 use engine::downtime::DowntimeTracker;
 use engine::event::Name;
 use messages::{tr, trn};
+use picture::Picture;
 use picture::{Area, Item};
 use viewkit::Font;
+use viewkit::Input;
 use viewkit::moved::Other;
 
 use super::model::Model;
@@ -23,11 +22,11 @@ pub struct Compared<'a> {
     pub owners: [Vec<Option<&'a Name>>; 2],
     /// The rows whose owners differ.
     pub moved: Vec<usize>,
-    /// The most outlines that a card keeps room for.
-    pub outlines_max: usize,
-    /// Whether the tiles show the comparison, and not a rebalance.
-    pub marks_tiles: bool,
-    /// The row that has the arrow.
+    /// Whether any owners differ at the end of the axis, so that the picture keeps room for the marks.
+    pub differs_at_end: bool,
+    /// Whether the tags show the comparison, and not a rebalance.
+    pub marks_tags: bool,
+    /// The row that the strip explains.
     pub selected: Option<usize>,
 }
 
@@ -46,14 +45,10 @@ impl<'a> Compared<'a> {
         let owners = owners_at(input.now);
         let moved = differing(&owners);
 
-        // Cards keep their size during playback, so they have room for the differences that remain at its end.
-        let is_sized_for_now = input.subject.options.is_still || !other.is_beside();
-        let outlines_now = if is_sized_for_now { most_on_one_card(model, &owners) } else { 0 };
-        let outlines_max = outlines_now.max(most_on_one_card(model, &owners_at(model.axis.to)));
-
+        let differs_at_end = !differing(&owners_at(model.axis.to)).is_empty();
         let selected = moved.iter().find(|&&row| is_selected(model, row)).or(moved.first());
         let selected = selected.copied().filter(|_| !has_rebalance);
-        Some(Compared { other, owners, moved, outlines_max, marks_tiles: selected.is_some(), selected })
+        Some(Compared { other, owners, moved, differs_at_end, marks_tags: selected.is_some(), selected })
     }
 
     /// The owner of a row in the other run, if this run has another.
@@ -69,11 +64,6 @@ impl<'a> Compared<'a> {
         self.owners[0][row].is_none() && spans.all(|span| span.partition != *partition)
     }
 
-    /// The rows that a consumer owns only in the other run.
-    pub fn lost_by(&self, consumer: &str) -> Vec<usize> {
-        self.moved.iter().copied().filter(|&row| self.former(row) == Some(consumer)).collect()
-    }
-
     /// Whether the other run has this consumer from its start, and has given it no partition so far.
     pub fn was_idle(&self, model: &Model<'_>, consumer: &str) -> bool {
         let scenario = self.other.scenario();
@@ -83,14 +73,15 @@ impl<'a> Compared<'a> {
             && past.all(|span| span.owner.as_deref() != Some(consumer))
     }
 
-    /// The number of differing partitions whose owner in the other run has no card here.
+    /// The number of differing partitions whose owner in the other run is not drawn here.
     pub fn homeless_count(&self, model: &Model<'_>) -> usize {
-        let card = |row: usize| model.card_of(model.roster.place(self.former(row)?)?);
+        let card = |row: usize| model.seat_of(model.roster.place(self.former(row)?)?);
         self.moved.iter().filter(|&&row| card(row).is_none()).count()
     }
 
-    /// Draws the line under the cards that counts the differences, and says which marks show them.
-    pub fn note(&self, model: &Model<'_>, line: Area, has_outlines: bool) -> Item {
+    /// Draws the line under the group that counts the differences, and says which marks show them.
+    pub fn note(&self, model: &Model<'_>, picture: &Picture, line: Area) -> Item {
+        let outlines = picture.items.iter().filter(|item| item.id.starts_with("was:")).count();
         let moved = self.moved.len();
         let [theirs, own] = &self.owners;
         let total = theirs.iter().zip(own).filter(|(before, now)| before.is_some() && now.is_some()).count();
@@ -110,12 +101,12 @@ impl<'a> Compared<'a> {
         let shortest = trn!(moved, "{moved} of {total} owners differs", "{moved} of {total} owners differ");
 
         // Beside a rebalance, the count must not be read as that of its moves.
-        let explained = |count: &String| match (self.marks_tiles, has_outlines) {
+        let explained = |count: &String| match (self.marks_tags, outlines > 0) {
             (true, _) => {
                 tr!("{heading}. {detail}", heading = count, detail = tr!("This is a new run, not a rebalance."))
             }
             // Translators: The count is a text such as "3 of 6 owners differ from the other run".
-            (false, true) => tr!("{count} (dashed outlines)"),
+            (false, true) => tr!("{count} (outlines)"),
             (false, false) => count.clone(),
         };
         let counts = Vec::from_iter(named.into_iter().chain([unnamed]));
@@ -123,13 +114,13 @@ impl<'a> Compared<'a> {
         wordings.extend(counts);
         wordings.push(shortest);
 
-        let undrawn = if has_outlines { self.homeless_count(model) } else { moved };
-        let item = Item::new("other-owners").with(Font::SMALL.left(line, &wordings));
+        let undrawn = moved.saturating_sub(outlines);
+        let item = Item::new("other-owners").with(Font::SMALL.left(line, &wordings).dim());
         item.label(&wordings[0]).omitting(undrawn as u64, OUTLINE).cause()
     }
 }
 
-/// Whether the selection is the tile or the outline of a row, in any lane.
+/// Whether the selection is the tag or the outline of a row, on any side.
 pub fn is_selected(model: &Model<'_>, row: usize) -> bool {
     let selection = model.input.subject.selection.as_deref().and_then(|id| id.split_once(':'));
     selection.is_some_and(|(_, name)| name == model.ledger.rows[row].partition.to_string())
@@ -152,9 +143,7 @@ fn differing([theirs, own]: &[Vec<Option<&Name>>; 2]) -> Vec<usize> {
     (0..own.len()).filter(|&row| own[row].is_some() && theirs[row].is_some() && own[row] != theirs[row]).collect()
 }
 
-fn most_on_one_card(model: &Model<'_>, owners: &[Vec<Option<&Name>>; 2]) -> usize {
-    let mut counts = vec![0; model.roster.names.len()];
-    let formers = differing(owners).into_iter().filter_map(|row| model.roster.place(owners[0][row]?));
-    formers.for_each(|member| counts[member] += 1);
-    counts.into_iter().fold(0, usize::max)
+/// Whether the reader can switch to another run, with which this one is then compared.
+pub fn may_switch(input: &Input<'_>) -> bool {
+    input.subject.options.has_switches && input.subject.titles.is_empty()
 }

@@ -3,102 +3,82 @@
 //! A real heartbeat takes milliseconds. To be seen, a heart sets out early and arrives when the heartbeat is due.
 
 use analysis::groups::Member;
-use messages::tr;
-use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Tone, along, point};
-use viewkit::Font;
+use parts::wire::{self, Look};
+use picture::{Area, Icon, Item, Part, Picture, Point, Tone, along, point};
 
-use super::layout::Layout;
+use super::HEARTBEATS;
 use super::model::Model;
+use super::seats::Seats;
 
 /// Microseconds that a heart is on its way.
 const FLIGHT: f32 = 2_000_000.0;
-const RADIUS: f32 = 10.0;
-const WIRES_MAX: usize = 16;
+const RADIUS: f32 = 9.0;
+/// A heart on an avatar keeps this far from its middle in each direction, to leave its letters free.
+const CORNER_MIN: f32 = 12.0;
+/// The width on the right of the group in which the wires run.
+const RAIL: f32 = 44.0;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Area]) {
-    // Draw a wire for each member that the coordinator knows. It is dotted while no heartbeats are sent.
-    let wired = model.members.iter().zip(cards).take(WIRES_MAX);
-    let wired = wired.filter(|(member, _)| member.record.or(member.old_record).is_some());
+pub fn rail_width(model: &Model<'_>) -> f32 {
+    if model.shows(HEARTBEATS) && !model.input.size.is_narrow() { RAIL } else { 0.0 }
+}
+
+/// Without room for wires, a member that sends heartbeats has a heart on its avatar.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, has_coordinator: bool) {
+    let Some(seats) = Seats::of(picture, model, 0.0).filter(|_| model.shows(HEARTBEATS)) else { return };
+    let hub = picture.item("coordinator").and_then(Item::body);
+    let hub = hub.filter(|_| has_coordinator && seats.is_column && rail_width(model) > 0.0);
     let mut hearts = Vec::new();
-    let mut first = None;
-    for (member, &card) in wired {
-        let route = route(layout, card);
-        let tone = model.roster.tone(member.place);
-        let heart = heart(model, member, &route);
-        let wire = match heart {
-            Some(_) => Part::arrow(route, tone.shade(Shade::Strong), 1.3),
-            None => Part::line(route, Tone::Faint, 1.3).dash(Dash::Dotted),
+    for (member, avatar) in seats.members.iter().filter(|(member, _)| member.record.or(member.old_record).is_some()) {
+        let Some(hub) = hub else {
+            let reach = (avatar.width / 2.0).max(CORNER_MIN);
+            let corner = avatar.center().offset(reach, reach);
+            hearts.extend(due(model, member).map(|_| heart(model, member, "", corner, RADIUS - 3.0)));
+            continue;
         };
-        // The revoked partitions of a member at the barrier lie where its idle wire would run.
-        let is_at_barrier = heart.is_none() && member.record.is_some_and(|record| record.is_joining);
-        let wire = if is_at_barrier { wire.opacity(0.0) } else { wire };
-        first = first.or((!is_at_barrier).then_some(card));
-        let id = format!("wire:{}", model.roster.names[member.place]);
-        picture.add(Item::new(id).with(wire).named("heartbeats", Tone::Ink));
-        hearts.extend(heart);
-    }
-
-    // The caption is to the left of the first visible wire, if it fits into the picture.
-    let has_caption = layout.has_badge && !layout.is_narrow && !hearts.is_empty();
-    if has_caption && let Some(card) = first {
-        let at = point(card.center().x.min(layout.hub.x) - 14.0, layout.hub.center().y);
-        let caption = Font::SMALL.text(at, tr!("Heartbeats")).dim().end();
-        if caption.bounds().x >= 0.0 {
-            picture.add(Item::new("heartbeats").with(caption));
-        }
+        let route = route(seats.frame, *avatar, hub);
+        hearts.extend(traveling(model, member, &route));
+        let look = if due(model, member).is_some() { Look::Resting } else { Look::Unused };
+        let wire = Item::new(format!("pulse:{}", model.roster.names[member.place]));
+        picture.add(wire.with(wire::part(route, look, true)).named(HEARTBEATS, Tone::Ink));
     }
 
     // The hearts come last, so that no wire covers them.
     hearts.into_iter().for_each(|heart| picture.add(heart));
+    viewkit::logs::keep_name(picture, HEARTBEATS, seats.frame, Tone::Ink);
 }
 
-fn route(layout: &Layout, card: Area) -> Vec<Point> {
-    let hub = layout.hub;
-    if layout.is_narrow {
-        let start = card.at(1.0, 0.5);
-        let x = layout.transit.center().x + 8.0;
-        return vec![start, point(x, start.y), point(x, hub.bottom() + 2.0)];
-    }
-    let start = card.at(0.5, 0.0);
-    let below = point(start.x.clamp(hub.x + 9.0, hub.right() - 9.0), hub.bottom() + 2.0);
-    match (start.x - below.x).abs() {
-        ..1.0 => vec![start, below],
-        30.0.. if layout.has_badge => {
-            let x = if start.x < hub.x { hub.x - 3.0 } else { hub.right() + 3.0 };
-            vec![start, point(start.x, hub.center().y), point(x, hub.center().y)]
-        }
-        _ => vec![start, point(start.x, below.y + 10.0), below.offset(0.0, 10.0), below],
-    }
+fn route(frame: Area, avatar: Area, hub: Area) -> Vec<Point> {
+    let start = point(frame.right(), avatar.center().y);
+    let x = frame.right() + RAIL - RADIUS - 3.0;
+    vec![start, point(x, start.y), point(x, hub.bottom() + 2.0)]
 }
 
-fn heart(model: &Model<'_>, member: &Member<'_>, route: &[Point]) -> Option<Item> {
+/// When a member sends its next heartbeat, if it sends any.
+fn due(model: &Model<'_>, member: &Member<'_>) -> Option<engine::Time> {
     let has_coordinator = model.group?.coordinator.is_some();
-    if !member.client.is_running() || !has_coordinator {
-        return None;
-    }
-    let due = member.client.heartbeat_due?;
+    member.client.heartbeat_due.filter(|_| member.client.is_running() && has_coordinator)
+}
+
+fn heart(model: &Model<'_>, member: &Member<'_>, suffix: &str, at: Point, radius: f32) -> Item {
+    let name = format!("heartbeat:{}", model.roster.names[member.place]);
+    let disc = Part::circle(at, radius).fill(Tone::Panel).stroke(Tone::Wire, 1.25);
+    let item =
+        Item::new(format!("{name}{suffix}")).with(disc).with(Part::icon(Icon::Heart, at, radius * 1.15, Tone::Dim));
+    item.named(name, Tone::Ink).named(HEARTBEATS, Tone::Ink)
+}
+
+fn traveling(model: &Model<'_>, member: &Member<'_>, route: &[Point]) -> Option<Item> {
+    let due = due(model, member)?;
     let share = (1.0 - due.since(model.input.now).0 as f32 / FLIGHT).max(0.0);
 
-    // Shorten the route at both ends, so that the heart overlaps neither the card nor the coordinator.
-    let last = route.len() - 1;
-    let mut path = route.to_vec();
-    for (end, next) in [(0, 1), (last, last - 1)] {
-        path[end] = route[end].toward(route[next], ((RADIUS + 2.0) / route[end].distance(route[next])).min(1.0));
-    }
-    let length = |points: &[Point]| points.windows(2).map(|leg| leg[0].distance(leg[1])).sum::<f32>();
-    let passed =
-        |share: f32| (1..last).take_while(|&corner| length(&path[..=corner]) < share * length(&path)).count() + 1;
-
-    // The heart is smaller while it waits at the start.
-    let at = along(&path, share);
-    let tone = model.roster.tone(member.place);
-    let radius = if share > 0.0 { RADIUS + 2.0 } else { RADIUS - 2.0 };
-    let name = format!("heartbeat:{}", model.roster.names[member.place]);
-    let item = Item::new(format!("{name}:{}", due.0)).with(Part::circle(at, radius).fill(tone.shade(Shade::Tint)));
-    let item = item.with(Part::icon(Icon::Heart, at, radius + 2.0, tone)).named(name, tone);
+    // The heart overlaps neither the frame nor the coordinator.
+    let path = [route[0].offset(RADIUS, 0.0), route[1], route[2].offset(0.0, RADIUS + 6.0)];
+    let corner = path[0].distance(path[1]) / (path[0].distance(path[1]) + path[1].distance(path[2]));
+    let item = heart(model, member, &format!(":{}", due.0), along(&path, share), RADIUS);
 
     // In live play, the picture before this one is a quarter of the flight earlier.
     let is_tick = model.input.cue.is_none() && model.input.now.0.is_multiple_of(FLIGHT as u64 / 4);
-    let corners = if is_tick { &path[passed(share - 0.25)..passed(share)] } else { &[] };
-    Some(item.via(corners).exits_along(&path[passed(share)..]))
+    let has_just_turned = is_tick && (share - 0.25..share).contains(&corner);
+    let ahead = if share < corner { &path[1..] } else { &path[2..] };
+    Some(item.via(if has_just_turned { &path[1..2] } else { &[] }).exits_along(ahead))
 }

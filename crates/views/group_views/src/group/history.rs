@@ -1,7 +1,7 @@
 //! The lower part: who owned each partition over time, with pins for what happened and a playhead.
 
 use engine::Time;
-use messages::{Language, tr, trn};
+use messages::{Language, tr};
 use ordering::Order;
 use picture::{Action, Area, Item, Part, Picture, Tone, point};
 use viewkit::labels::Space;
@@ -104,22 +104,16 @@ fn heading(model: &Model<'_>, line: Area) -> Item {
     let size = if model.input.size.is_narrow() { font_size::SMALL } else { font_size::BODY };
     let sums = sums(model);
     let has_future = model.shows(FUTURE);
-    let mut written = sums.iter().map(|sum| Font::SMALL_BOLD.text(line.at(1.0, 0.5), sum).end().tone(Tone::Bad));
+    let mut written = sums.iter().map(|sum| Font::SMALL_BOLD.text(line.at(1.0, 0.5), sum).end().tone(Tone::Accent));
     let sum = written.find(|sum| has_future && sum.width() <= line.width - 84.0);
     let room = line.width - sum.as_ref().map_or(0.0, |sum| sum.width() + 4.0);
-    let title = match model.hidden_count {
-        0 => Font::bold(size).choose(&[tr!("Who owns each partition"), tr!("Ownership")], room),
-        count => Font::bold(size).choose(
-            &[trn!(members = count, "{members} more member not shown", "{members} more members not shown")],
-            room,
-        ),
-    };
+    let title = Font::bold(size).choose(&[tr!("Who owns each partition"), tr!("Ownership")], room);
     let title = Font::bold(size).text(line.at(0.0, 0.5), title);
     let topics = [if has_future { topics::list(&model.ledger.topic_names()) } else { String::new() }, String::new()];
     let topics = Font::BODY.fit(title.at.offset(title.width(), 0.0), &topics, room - title.width() - 6.0).dim();
     let name = tr!("Ownership over time");
     let label = sums.first().map_or(name.to_owned(), |sum| tr!("{heading}. {detail}", heading = name, detail = sum));
-    Item::new("history").with(title).with(topics).with_all(sum).named("history", Tone::Bad).counting().label(label)
+    Item::new("history").with(title).with(topics).with_all(sum).named("history", Tone::Ink).counting().label(label)
 }
 
 /// "C joins", "B gives up P5".

@@ -15,7 +15,7 @@ use engine::group::GroupEvent;
 use engine::snapshot::PartitionSnapshot;
 use engine::{Event, EventKind, Scenario};
 use messages::tr;
-use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
+use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Tone, font, text};
 use viewkit::{Beat, Font, Input, Press, Trace, gap};
 
 use super::rows;
@@ -55,6 +55,11 @@ impl<'a> Deref for Lookup<'a> {
 }
 
 impl Lookup<'_> {
+    /// The name of the group's partition.
+    fn name(&self) -> String {
+        parts::tag::short_name(self.number as u32)
+    }
+
     fn partition(&self) -> Option<&PartitionSnapshot> {
         self.partitions.get(self.number)
     }
@@ -212,7 +217,11 @@ fn add_formula(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) -> Area {
         let (card, after) = rest.split_left((area.width - gap * 2.0) * share, gap);
         let heading = Font::SMALL.text(card.at(0.5, 0.27), &caption).mono().dim().middle().fit(card.width - 4.0);
         let arrow = before.map(|_| Part::icon(Icon::Arrow, card.at(0.0, 0.5).offset(-gap / 2.0, 0.0), 13.0, Tone::Dim));
-        let item = Item::new(name).with(marks::card(card)).with(heading).with_all(arrow).named(name, Tone::Accent);
+        let item = Item::new(name)
+            .with(parts::frame::Frame::default().outline(card))
+            .with(heading)
+            .with_all(arrow)
+            .named(name, Tone::Accent);
         let is_known = lookup.phase >= phase;
         picture.add(item.label(tr!(
             "{label}: {value}",

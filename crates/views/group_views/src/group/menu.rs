@@ -4,8 +4,10 @@ use analysis::groups::Member;
 use messages::tr;
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture};
-use viewkit::{Offers, Press, gap, verb_entry};
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Item};
+use viewkit::buttons::is_listed;
+use viewkit::{Offers, Press, verb_entry};
+use world::Client;
 
 use super::model::Model;
 use crate::ownership::{self, Aspect};
@@ -14,10 +16,6 @@ use crate::ownership::{self, Aspect};
 const MENUS_MAX: usize = 24;
 /// A group can grow to two consumers more than it has partitions, within these bounds.
 const MEMBERS_MAX: (usize, usize) = (8, 24);
-/// The width that "+ Consumer" needs.
-pub const ADD_WIDTH: f32 = 102.0;
-/// The room of Leave and Crash, with Crash as a word and as an icon.
-pub const BUTTONS: (f32, f32) = (118.0, 90.0);
 
 fn add_member(model: &Model<'_>) -> Option<Action> {
     let topic = model.ledger.rows.first().map_or("", |row| &row.partition.topic);
@@ -29,27 +27,16 @@ fn add_member(model: &Model<'_>) -> Option<Action> {
     Some(if is_full { Action::Refuse(reason()) } else { action })
 }
 
-/// "+ Consumer", or "+" in a narrow place.
-pub fn add_button(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let style =
-        ButtonStyle::text(if area.width >= 100.0 { tr!("+ Consumer") } else { "+" }, ButtonVariant::Placeholder);
-    let action = if area.width > 0.0 { add_member(model) } else { None };
-    let Some(action) = action else { return };
-    let mut button = Control::new("add", Verb::AddConsumer.label(), ControlKind::Button(action, style));
-    if let (true, ControlKind::Button(_, style)) = (button.natural_width() > area.width, &mut button.kind) {
-        style.text = Some("+".to_owned());
-    }
-    picture.controls.push(button.named(Press::of(Verb::AddConsumer)).at(area));
+pub fn add_button(model: &Model<'_>) -> Option<Control> {
+    let action = add_member(model).filter(|_| is_listed(model.input.subject, Verb::AddConsumer))?;
+    let kind = ControlKind::Button(action, ButtonStyle::text(tr!("+ Consumer"), ButtonVariant::Link));
+    Some(
+        Control::new(format!("add:{}", model.roster.group), Verb::AddConsumer.label(), kind)
+            .named(Press::of(Verb::AddConsumer)),
+    )
 }
 
-/// Puts that button at the right end of a line, and returns the rest of the line.
-pub fn end_with_add_button(picture: &mut Picture, model: &Model<'_>, line: Area) -> Area {
-    let (button, rest) = line.split_right(if picture.size.is_narrow() { 32.0 } else { ADD_WIDTH }, gap::MEDIUM);
-    add_button(picture, model, button);
-    rest
-}
-
-/// The coordinator's item, with a menu to add a member and to show another aspect.
+/// The item of the group or of its coordinator, with a menu to add a member and to show another aspect.
 pub fn for_group(mut item: Item, model: &Model<'_>) -> Item {
     item = add_member(model).into_iter().fold(item, |item, action| item.offers(verb_entry(Verb::AddConsumer, action)));
     let subject = model.input.subject;
@@ -95,55 +82,22 @@ pub fn migrations(model: &Model<'_>, member: &Member<'_>) -> Option<Control> {
     })
 }
 
-/// Gives a member's card its menu, and puts its buttons in `room`.
-pub fn for_member(
-    picture: &mut Picture,
-    item: Item,
-    model: &Model<'_>,
-    member: &Member<'_>,
-    room: Option<Area>,
-) -> Item {
-    let is_listed = model.members.len() <= MENUS_MAX || model.input.subject.selection.as_ref() == Some(&item.id);
-    if !member.has_started || !is_listed {
-        return item;
+/// Gives a member its menu, and buttons for the most common actions.
+pub fn for_member(client: &mut Client, model: &Model<'_>, member: &Member<'_>) {
+    if !member.has_started || (model.members.len() > MENUS_MAX && !client.is_selected) {
+        return;
     }
-    let title = model.roster.title(member.place);
+    let subject = model.input.subject;
     let offers = offers(model, member);
+    client.item = offers.attach(client.item.clone());
 
-    // Every offered action is in the menu. The most common ones also get a button.
-    let id = item.id.clone();
-    let offered = |verbs: [Verb; 2]| offers.button(&id, &title, &verbs);
-    let mut buttons =
-        Vec::from_iter([[Verb::Leave, Verb::Unfreeze], [Verb::Crash, Verb::Restart]].into_iter().filter_map(offered));
-    let item = offers.attach(item);
-    let Some(room) = room else { return item };
-    let mut room = Area::around(room.center(), room.width, room.height.clamp(24.0, 30.0));
-
-    // A lesson that lists this button first gives it the whole room.
-    let first_listed = model.input.subject.options.buttons.iter().flatten().next().map(String::as_str);
-    if first_listed.is_some_and(|written| Press::of(Verb::StopPolling).begins(written))
-        && let Some(mut pause) = offered([Verb::StopPolling, Verb::ResumePolling])
-    {
-        // Its opposite has a longer label, and must not give way to Crash under the pointer.
-        if let (true, ControlKind::Button(_, style)) = (pause.natural_width() > room.width, &mut pause.kind) {
-            style.text = Some(if member.client.is_paused { tr!("Resume") } else { tr!("Stop") }.to_owned());
-        }
-        buttons = vec![pause];
-    }
-
-    // If two buttons do not fit, the second becomes an icon.
-    let is_tight = buttons.iter().map(|button| button.natural_width() + 4.0).sum::<f32>() > room.width + 4.0;
-    if let (true, [_, Control { kind: ControlKind::Button(_, style), .. }]) = (is_tight, &mut buttons[..]) {
-        *style = ButtonStyle::icon(Icon::Bolt);
-    }
-
-    // Place the buttons from right to left, but keep their order in the list of controls.
-    let first = picture.controls.len();
-    for mut button in buttons.into_iter().rev() {
-        if button.natural_width() <= room.width {
-            (button.area, room) = room.split_right(button.natural_width(), gap::SMALL);
-            picture.controls.insert(first, button);
-        }
-    }
-    item
+    // A lesson that lists the pause first gives it the whole room.
+    let first_listed = subject.options.buttons.iter().flatten().next();
+    let pairs: &[[Verb; 2]] = match first_listed.is_some_and(|written| Press::of(Verb::StopPolling).begins(written)) {
+        true => &[[Verb::StopPolling, Verb::ResumePolling]],
+        false => &[[Verb::Leave, Verb::Unfreeze], [Verb::Crash, Verb::Restart]],
+    };
+    let listed = pairs.iter().filter(|verbs| verbs.iter().any(|verb| is_listed(subject, *verb)));
+    let title = model.roster.title(member.place);
+    client.buttons = listed.filter_map(|verbs| offers.button(&client.item.id, &title, verbs)).collect();
 }

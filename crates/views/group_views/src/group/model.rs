@@ -1,5 +1,6 @@
 //! What the group view shows, before it has a size: the members, and where each partition is, was and will be.
 
+use engine::event::TopicPartition;
 use std::cell::OnceCell;
 use std::ops::Deref;
 
@@ -12,12 +13,10 @@ use viewkit::layout::Attention;
 use viewkit::{Explanation, Input};
 
 use super::compared::Compared;
-use crate::ownership::{Axis, FUTURE, Kind, Roster, Span, TOGETHER};
+use crate::ownership::{Axis, Kind, Roster, Span, TOGETHER};
 use crate::{folding, situation};
 
-/// Members beyond this many get no card.
-const CARDS_MAX: usize = 240;
-/// Of the members that commands have added, this many keep their card after they have departed.
+/// Of the members that commands have added, this many stay in the picture after they have departed.
 const DEPARTED_MAX: usize = 2;
 /// A partition that is being read shows its count of unread records from this many on.
 const PILE_MIN: u64 = 4;
@@ -28,8 +27,6 @@ pub struct Model<'a> {
     pub input: &'a Input<'a>,
     pub roster: &'a Roster<'a>,
     pub axis: Axis,
-    /// Members that take part but have no card.
-    pub hidden_count: usize,
     /// How the owners differ from those in another run. Only the group view asks for it.
     pub compared: Option<Compared<'a>>,
     /// Measuring a picture does not need it.
@@ -52,8 +49,7 @@ impl<'a> Model<'a> {
         let mut group_now = Group::new(outlook, roster, &viewpoint);
         let mut members = std::mem::take(&mut group_now.members);
         let axis = Axis::new(input, roster.group).since(group_now.shown_change.unwrap_or(Time::ZERO));
-        let mut model =
-            Model { group_now, input, roster, axis, hidden_count: 0, compared: None, problem: OnceCell::new() };
+        let mut model = Model { group_now, input, roster, axis, compared: None, problem: OnceCell::new() };
         model.foresee_destinations();
         model.hold_back(&mut members);
 
@@ -67,25 +63,19 @@ impl<'a> Model<'a> {
             takes_part[member.place] || member.record.is_some() || (member.has_started && !member.client.has_ended())
         });
 
-        // Limit the number of cards.
         model.drop_departed(&mut members);
-        model.hidden_count = members.len().saturating_sub(CARDS_MAX);
         model.group_now.members = members;
-        if model.hidden_count > 0 {
-            let kept = Vec::from_iter(model.kept_members(CARDS_MAX).iter().map(|member| member.place));
-            model.group_now.members.retain(|member| kept.binary_search(&member.place).is_ok());
-        }
         model
     }
 
-    /// The members that are drawn if there is room for only `count`, in the order of their cards.
+    /// The members that are drawn if there is room for only `count`, in their usual order.
     pub fn kept_members(&self, count: usize) -> Vec<&Member<'a>> {
         if count >= self.members.len() {
             return self.members.iter().collect();
         }
         let names = Vec::from_iter(self.members.iter().map(|member| self.roster.names[member.place]));
         let kept = folding::members(self.input, &Attention::new(self.input), &names, count);
-        kept.into_iter().map(|card| &self.members[card]).collect()
+        kept.into_iter().map(|seat| &self.members[seat]).collect()
     }
 
     /// Takes the next owner of an unowned partition from the look-ahead. A classic group has not chosen it yet.
@@ -109,7 +99,7 @@ impl<'a> Model<'a> {
         current > usual
     }
 
-    /// While tiles land one at a time, the last of those just assigned are still in transit.
+    /// While tags land one at a time, the last of those just assigned are still in transit.
     fn hold_back(&mut self, members: &mut [Member<'_>]) {
         let Some(cue) = self.input.cue.filter(|cue| cue.phase > 0) else { return };
         let start = Time(self.input.now.0.saturating_sub(TOGETHER));
@@ -161,41 +151,21 @@ impl<'a> Model<'a> {
         self.input.run().partition_name(&partition.topic, partition.partition)
     }
 
-    /// The most tiles on one card at the end of the axis.
-    pub fn final_capacity(&self) -> usize {
-        let mut counts = vec![0; self.roster.names.len()];
-        for row in &self.ledger.rows {
-            let last = row.spans.iter().rfind(|span| span.owner.is_some() && span.from <= self.axis.to);
-            last.into_iter().flat_map(|span| span.owners()).for_each(|member| counts[member] += 1);
-        }
-        counts.into_iter().fold(1, usize::max)
-    }
-
-    /// The number of a member's card.
-    pub fn card_of(&self, member: usize) -> Option<usize> {
+    /// The place of a member among those that take part.
+    pub fn seat_of(&self, member: usize) -> Option<usize> {
         self.members.binary_search_by_key(&member, |member| member.place).ok()
     }
 
-    /// The most slots that one card needs anywhere on the axis. A slot stays reserved until its tile lands elsewhere.
-    /// Without the future, it is the most that a card needs now.
-    pub fn capacity(&self) -> usize {
-        // Count the slots that each card needs now.
-        let mut counts = vec![0; self.roster.names.len()];
-        for place in &self.partitions {
-            let origin = if self.shows(FUTURE) { None } else { place.origin };
-            let holder = place.loader.or(place.keeper).or(origin);
-            let due = place.destination.filter(|due| !self.shows(FUTURE) && Some(*due) != holder);
-            place.owners.iter().copied().chain(holder).chain(due).for_each(|member| counts[member] += 1);
-        }
-        let now = counts.into_iter().fold(1, usize::max);
-        if !self.shows(FUTURE) {
-            return now.max(self.ledger.count().div_ceil(self.members.len().max(1)));
-        }
-
-        // List when each member gains and frees a slot. A slot stays reserved during the gap after its span.
+    /// The most of these partitions that one member has anywhere on the axis. A partition stays with its last owner
+    /// until it has a new one.
+    pub fn capacity(&self, is_counted: impl Fn(&TopicPartition) -> bool) -> usize {
         let mut steps: Vec<(usize, Time, i32)> = Vec::new();
-        for row in &self.ledger.rows {
-            let mut spans = row.within(self.axis.from, self.axis.to).iter().peekable();
+        let mut counts = vec![0; self.roster.names.len()];
+        for (row, place) in self.ledger.rows.iter().zip(&self.partitions).filter(|(row, _)| is_counted(&row.partition))
+        {
+            let holder = place.loader.or(place.keeper).or(place.origin);
+            place.owners.iter().copied().chain(holder).for_each(|member| counts[member] += 1);
+            let mut spans = row.within(self.axis.start, self.axis.to).iter().peekable();
             while let Some(span) = spans.next() {
                 let gap = spans.next_if(|next: &&Span| next.owner.is_none());
                 let to = gap.map_or(span.to, |gap| gap.to);
@@ -203,12 +173,12 @@ impl<'a> Model<'a> {
             }
         }
 
-        // The steps of each member add up to zero, so one running sum finds the peak of all cards.
+        // The steps of each member add up to zero, so one running sum finds the peak of all members.
         steps.order();
         let levels = steps.iter().scan(0, |level, step| {
             *level += step.2;
             Some((*level).max(0) as usize)
         });
-        levels.fold(now, usize::max)
+        levels.chain(counts).fold(1, usize::max)
     }
 }

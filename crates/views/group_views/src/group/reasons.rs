@@ -1,12 +1,12 @@
-//! The strip under the cards that says why the selected partition has its owner in each of two runs.
+//! The strip under the group that says why the selected partition has its owner in each of two runs.
 
 use config_keys::names::GROUP_ID;
 use engine::Scenario;
 use engine::event::Name;
 use messages::{Language, tr};
 use moves::variation;
-use picture::{Area, Item, Part, Shade, Tone};
-use viewkit::Font;
+use parts::tag;
+use picture::{Area, Item, Tone};
 use viewkit::moved::{self, Side};
 
 use super::model::Model;
@@ -18,7 +18,6 @@ pub fn strip(model: &Model<'_>, area: Area) -> Option<Item> {
     let row = compared.selected?;
     // An abbreviated topic would need a legend.
     let name = model.partition_name(row);
-    let tone = model.roster.tone(model.roster.place(compared.owners[1][row]?)?);
 
     let scenarios = [compared.other.scenario(), input.run().scenario];
     let unnamed = [input.was_here().swap_remove(0), tr!("In this run").to_owned()];
@@ -33,11 +32,10 @@ pub fn strip(model: &Model<'_>, area: Area) -> Option<Item> {
         Some(Side { title: named.chain([title.clone()]).collect(), reason })
     };
     let chip = |area: Area| {
-        let number = input.run().brief_partition(model.ledger.rows[row].partition.partition);
-        let name = Font::SMALL_BOLD.centered(area, &[&name, &number]).tone(Tone::Panel);
-        vec![Part::rect(area, 7.0).fill(tone.shade(Shade::Text)), name.into()]
+        let width = tag::width(&name, tag::HEIGHT).min(area.width);
+        tag::parts(Area::around(area.center(), width, tag::HEIGHT), &name, tag::State::Moved)
     };
-    Some(moved::strip(area, &chip, tone, &[side(0)?, side(1)?]))
+    Some(moved::strip(area, &chip, Tone::Accent, &[side(0)?, side(1)?]))
 }
 
 /// Returns the wordings of why a row has its owner in one run.

@@ -14,7 +14,7 @@ const ROW: (f32, f32) = (20.0, 52.0);
 /// The room that the margins of a picture leave.
 pub fn within_margins(size: Size) -> Area {
     let margin = if size.width < 700.0 { 12.0 } else { 20.0 };
-    size.area().inset(if size.is_narrow() { 8.0 } else { margin }, 4.0)
+    size.area().inset(if size.is_narrow() { 8.0 } else { margin }, 6.0)
 }
 
 /// The height of a panel with a title and a row for each member.
@@ -44,7 +44,7 @@ pub fn room_for(count: usize, area: Area) -> usize {
 /// Labels a row for each of `shown`, and returns the room beside each label.
 pub fn add(picture: &mut Picture, model: &Model<'_>, shown: &[&Member<'_>], area: Area) -> Vec<Area> {
     // If some members are hidden, an extra row counts them.
-    let others = model.members.len() + model.hidden_count - shown.len();
+    let others = model.members.len() - shown.len();
     let count = (shown.len() + usize::from(others > 0)).max(1);
     let area = Area { height: area.height.min(ROW.1 * count as f32), ..area };
 

@@ -1,133 +1,93 @@
-//! What a member is doing, in a line for its card.
+//! What a member is doing, in one line.
 
 use analysis::groups::Member;
 use engine::group::{Callback, ClientMemberState, GroupState, GroupType};
 use engine::snapshot::ConsumerState;
 use messages::{tr, trn};
-use picture::{Icon, Tone};
+use parts::Status;
+use picture::Tone;
 use viewkit::Find;
-use viewkit::explain::RunEntity;
 
 use super::model::Model;
 use super::{EPOCHS, HEARTBEATS, STATES};
 use crate::ownership::Kind;
 
-/// The same status in several wordings, the longest first.
-#[derive(Clone, Default)]
-pub struct Status {
-    pub wordings: Vec<String>,
-    /// The listener call behind it, which is shown instead where it fits.
-    pub call: Option<String>,
-    /// What is wrong, if something is.
-    pub alarm: Option<(Icon, Tone)>,
-    /// No partition is left for the member.
-    pub is_idle: bool,
-}
-
 fn plain<const N: usize>(wordings: [&str; N]) -> Status {
-    Status { wordings: wordings.map(str::to_owned).to_vec(), ..Status::default() }
+    Status { wordings: wordings.map(str::to_owned).to_vec(), tone: Tone::Dim, icon: None }
 }
 
-impl From<viewkit::status::Status> for Status {
-    fn from(shared: viewkit::status::Status) -> Status {
-        let alarm = shared.icon.map(|icon| (icon, shared.tone));
-        Status { wordings: shared.wordings, alarm, ..Status::default() }
-    }
-}
-
-/// The members that block or wait in the leading explanation, by their places in the roster.
-#[derive(Default)]
-pub struct Parts {
-    blockers: Vec<usize>,
-    waiters: Vec<usize>,
-    /// All blockers have the same status, and so do all waiters.
-    blocking: Option<Status>,
-    waiting: Option<Status>,
-}
-
-impl Parts {
-    pub fn new(model: &Model<'_>) -> Parts {
-        let Some(leading) = model.input.leading() else { return Parts::default() };
-        let place = |subject: &RunEntity| match subject {
-            RunEntity::Consumer(name) => model.roster.place(name),
-            _ => None,
-        };
-        let blockers = Vec::from_iter(leading.blockers.iter().filter_map(place));
-        let waiters = Vec::from_iter(leading.waiters.iter().filter_map(place));
-        let status = |members: &[usize]| {
-            let name = model.roster.names[*members.first()?];
-            viewkit::status::in_explanation(model.input, name).map(Status::from)
-        };
-        Parts { blocking: status(&blockers), waiting: status(&waiters), blockers, waiters }
-    }
-
-    /// Adds a member's part to its status.
-    fn added(&self, member: &Member<'_>, own: Status) -> Status {
-        match (&self.blocking, &self.waiting) {
-            (Some(blocking), _) if self.blockers.contains(&member.place) => {
-                let both = own.wordings.iter().map(|wording| format!("{wording} · {}", blocking.wordings[0]));
-                let wordings = both.chain(blocking.wordings.iter().cloned()).collect();
-                Status { wordings, alarm: own.alarm.or(blocking.alarm), ..Status::default() }
-            }
-            (_, Some(waiting)) if own.alarm.is_none() && self.waiters.contains(&member.place) => waiting.clone(),
-            _ => own,
-        }
-    }
-}
-
-pub fn of(model: &Model<'_>, member: &Member<'_>, parts: &Parts) -> Status {
-    let status = parts.added(member, activity(model, member));
-    if !model.is_slow(member) || !member.client.is_running() || member.is_leaving() {
-        return status;
-    }
-    let short = if member.client.is_paused { tr!("Slow, busy") } else { tr!("Slow") };
-    let wordings = status
-        .wordings
-        .iter()
-        .map(|wording| format!("{} · {wording}", tr!("Slow")))
-        .chain([short.to_owned()])
-        .collect();
-    Status { wordings, call: None, alarm: status.alarm.or(Some((Icon::Clock, Tone::Warn))), ..status }
-}
-
-fn activity(model: &Model<'_>, member: &Member<'_>) -> Status {
-    trouble(model, member)
+/// A member that simply reads has no status, and the steps of a rebalance have one only in the layer `states`.
+pub fn of(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
+    let step = || at_barrier(model, member).or_else(|| reconciling(model, member));
+    let own = trouble(model, member)
         .or_else(|| in_callback(model, member))
         .or_else(|| processing(model, member))
-        .or_else(|| at_barrier(model, member))
-        .or_else(|| reconciling(model, member))
-        .unwrap_or_else(|| ordinary(model, member))
+        .or_else(|| if model.shows(STATES) { step() } else { None })
+        .or_else(|| ordinary(model, member));
+    let status = with_part(model, member, own);
+    if !model.is_slow(member) || !member.client.is_running() || member.is_leaving() {
+        return status.map(|status| with_role(model, member, status)).or_else(|| Some(plain([&role(model, member)?])));
+    }
+    let both = status.iter().flat_map(|status| &status.wordings).map(|wording| format!("{} · {wording}", tr!("Slow")));
+    let short = if member.client.is_paused { tr!("Slow, busy") } else { tr!("Slow") };
+    Some(Status { wordings: both.chain([short.to_owned()]).collect(), tone: Tone::Warn, icon: None })
 }
 
-/// Returns the status of a member that has no problem and no step to take in a rebalance.
-fn ordinary(model: &Model<'_>, member: &Member<'_>) -> Status {
-    match member.held.len() {
+/// Adds whether a member blocks or waits in the leading explanation.
+fn with_part(model: &Model<'_>, member: &Member<'_>, own: Option<Status>) -> Option<Status> {
+    match (own, viewkit::status::in_explanation(model.input, model.roster.names[member.place])) {
+        (Some(own), Some(part)) if part.is_alarming() => {
+            let both = own.wordings.iter().map(|wording| format!("{wording} · {}", part.wordings[0]));
+            let wordings = both.chain(part.wordings.iter().cloned()).collect();
+            Some(Status { wordings, ..if own.is_alarming() { own.clone() } else { part } })
+        }
+        (Some(own), Some(_)) if own.is_alarming() => Some(own),
+        (own, part) => part.or(own),
+    }
+}
+
+/// "Epoch 4", or "Leader" for the member that computes a classic group's assignment.
+fn role(model: &Model<'_>, member: &Member<'_>) -> Option<String> {
+    let record = member.record.filter(|_| model.shows(EPOCHS))?;
+    match model.protocol() {
+        GroupType::Classic => (model.group?.leader.as_ref() == Some(&record.member)).then(|| tr!("Leader").to_owned()),
+        _ => Some(tr!("Epoch {epoch}", epoch = member.epoch()?)),
+    }
+}
+
+fn with_role(model: &Model<'_>, member: &Member<'_>, mut status: Status) -> Status {
+    let Some(role) = role(model, member) else { return status };
+    let both = Vec::from_iter(status.wordings.iter().map(|wording| format!("{wording} · {role}")));
+    status.wordings.splice(..0, both);
+    status
+}
+
+/// The status of a member that has no problem.
+fn ordinary(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
+    let is_waiting = member.record.is_none() || model.state() != GroupState::Stable || !member.target.is_empty();
+    let records: u64 = member.held.iter().filter_map(|row| model.pile(*row)).sum();
+    Some(match member.held.len() {
         0 if member.record.is_none() && member.client.state == ClientMemberState::Unsubscribed => {
             plain([tr!("Not subscribed to any topic"), tr!("Unsubscribed")])
         }
         0 if model.group.is_none() => {
             plain([tr!("Looking for the coordinator"), tr!("No coordinator"), tr!("Joining")])
         }
-        0 if member.record.is_none() => plain([tr!("Joining the group"), tr!("Joining")]),
-        0 if model.state() != GroupState::Stable || !member.target.is_empty() => {
-            plain([tr!("Waiting for an assignment"), tr!("Waiting")])
-        }
-        0 => Status {
-            is_idle: true,
-            ..remark(model, member, tr!("Idle")).unwrap_or(plain([
-                tr!("Idle: it has no partition"),
-                tr!("No partition"),
-                tr!("Idle"),
-            ]))
-        },
-        count => remark(model, member, tr!("Reading")).unwrap_or(plain([
-            &trn!(partitions = count, "Reads {partitions} partition", "Reads {partitions} partitions"),
-            tr!("Reading"),
-        ])),
-    }
+        0 if member.record.is_none() && model.shows(STATES) => plain([tr!("Joining the group"), tr!("Joining")]),
+        0 if is_waiting => plain([tr!("Waiting for an assignment"), tr!("Waiting")]),
+        0 => remark(model, member, tr!("Idle")).unwrap_or(plain([tr!("Idle: it has no partition"), tr!("Idle")])),
+        _ if records > 0 => plain([&trn!(records, "{records} unread", "{records} unread")]),
+        _ => return was_idle(model, member).or_else(|| remark(model, member, "")),
+    })
 }
 
-/// What sets a member apart: that it leads, its subscription, or its configs. `usual` is for a card without room.
+fn was_idle(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
+    model.compared.as_ref().filter(|compared| compared.was_idle(model, model.roster.names[member.place]))?;
+    let named = model.input.compared_titles().map(|[setting, _]| tr!("Was idle with {setting}"));
+    Some(Status { wordings: named.into_iter().chain([tr!("Was idle").to_owned()]).collect(), ..plain([]) })
+}
+
+/// What sets a member apart: that it leads, its subscription, or its configs. `usual` is for a line without room.
 fn remark(model: &Model<'_>, member: &Member<'_>, usual: &str) -> Option<Status> {
     let group = model.group?;
     let record = member.record?;
@@ -158,7 +118,7 @@ fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
     if state == ConsumerState::Running && model.input.run().audit.refusals().is_empty() {
         return None;
     }
-    let mut status = Status::from(viewkit::status::trouble(model.input, model.roster.names[member.place])?);
+    let mut status = viewkit::status::trouble(model.input, model.roster.names[member.place])?;
     let longer = match state {
         ConsumerState::Crashed => {
             let crash = model.latest(member.place, &[Kind::Crashes]);
@@ -178,10 +138,13 @@ fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
     Some(status)
 }
 
-fn call(model: &Model<'_>, member: &Member<'_>, callback: Callback, rows: &[usize]) -> Option<String> {
-    let names = rows.iter().take(4).map(|&row| model.ledger.rows[row].partition.to_string());
-    let name = callback.name_in(member.client.is_librdkafka);
-    (rows.len() < 4 && model.shows(STATES)).then(|| format!("{name}({})", names.collect::<Vec<_>>().join(", ")))
+/// Puts the listener's call before the wordings of a status, in the layer `states`.
+fn with_call(model: &Model<'_>, member: &Member<'_>, callback: Callback, rows: &[usize], mut status: Status) -> Status {
+    if rows.len() < 4 && model.shows(STATES) {
+        let names = Vec::from_iter(rows.iter().map(|&row| model.ledger.rows[row].partition.to_string()));
+        status.wordings.insert(0, format!("{}({})", callback.name_in(member.client.is_librdkafka), names.join(", ")));
+    }
+    status
 }
 
 fn in_callback(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
@@ -193,7 +156,10 @@ fn in_callback(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
         Callback::Lost => plain([&tr!("Lost {partitions}"), tr!("Lost" as "partitions")]),
         Callback::Assigned => plain([&tr!("Loading {partitions}"), tr!("Loading")]),
     };
-    Some(Status { call: call(model, member, callback, &rows), ..status })
+    // A member that revokes at once is no news, unless the callbacks are asked for.
+    let is_shown =
+        model.shows(STATES) || callback != Callback::Revoked || member.client.busy_until > Some(model.input.now);
+    is_shown.then(|| with_call(model, member, callback, &rows, status))
 }
 
 fn processing(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
@@ -260,8 +226,6 @@ fn reconciling(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
 
     // The member has revoked partitions that have no new owner yet.
     let given_up: Vec<usize> = rows(&|row| model.partitions[row].origin == Some(member.place));
-    (!given_up.is_empty()).then(|| Status {
-        call: call(model, member, Callback::Revoked, &given_up),
-        ..plain([&tr!("Revoked {partitions}", partitions = model.ledger.list(&given_up)), tr!("Reading")])
-    })
+    let revoked = plain([&tr!("Revoked {partitions}", partitions = model.ledger.list(&given_up)), tr!("Reading")]);
+    (!given_up.is_empty()).then(|| with_call(model, member, Callback::Revoked, &given_up, revoked))
 }

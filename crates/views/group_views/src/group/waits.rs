@@ -6,12 +6,11 @@ use engine::snapshot::{Owner, Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::tr;
 use ordering::Order;
-use picture::{Area, Item, Part, Picture, Tone};
+use picture::{Area, Picture};
 use viewkit::explain::{RunEntity, countdown};
-use viewkit::labels::Space;
 use viewkit::{Countdown, Font, Wait};
+use world::Client;
 
-use super::HEARTBEATS;
 use super::model::Model;
 use crate::situation;
 
@@ -19,14 +18,9 @@ use crate::situation;
 const RING_MIN: u64 = 2_000_000;
 /// A shorter wait is over before anyone could skip it.
 const SKIP_MIN: Duration = Duration::from_millis(400);
-/// The room of the ring, the time and "Skip ahead".
-const CHROME: f32 = 166.0;
-/// The part of it that is not needed where the user may not act.
-const SKIP_WIDTH: f32 = 80.0;
-/// Above a narrower card, a countdown has the short button and is within `COMPACT` wide.
-const ROOMY: f32 = 280.0;
-const COMPACT: (f32, f32) = (225.0, 250.0);
-/// The least room that a countdown can be drawn in.
+
+/// The room for the ring, the time and "Skip ahead", and the least room in which a countdown can be drawn.
+const CHROME: f32 = 180.0;
 const WIDTH_MIN: f32 = 110.0;
 
 /// A countdown and where it belongs.
@@ -35,14 +29,16 @@ struct Entry {
     what: Vec<String>,
     since: Time,
     until: Time,
-    /// The member above whose card it stands.
+    /// The wordings for a countdown that stands apart from its member, if those differ.
+    named: Option<Vec<String>>,
+    /// The member that it belongs to.
     member: Option<usize>,
 }
 
 impl Entry {
     fn new(wait: Wait, member: Option<usize>) -> Entry {
         let Wait { id, what, since, until, .. } = wait;
-        Entry { id, what, since, until, member }
+        Entry { id, what, since, until, named: None, member }
     }
 }
 
@@ -59,10 +55,9 @@ fn timeout(model: &Model<'_>, timer: &Timer) -> Option<Entry> {
         _ => return None,
     };
     let label = model.roster.label(member);
-    let mut entry = Entry::new(Wait::naming(timer, id, label), Some(member));
+    let [long, short] = countdown::naming(timer.kind, label);
     let [_, shortest] = countdown::naming(timer.kind, &model.roster.initial(member));
-    entry.what.push(shortest);
-    Some(entry)
+    Some(Entry { named: Some(vec![long, short, shortest]), ..Entry::new(Wait::on_owner(timer, id), Some(member)) })
 }
 
 /// The heartbeat or the poll at which a member takes its next step in a rebalance.
@@ -99,6 +94,7 @@ fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
         what: vec![long, short, shortest],
         since: model.latest_change(),
         until,
+        named: None,
         member: Some(member.place),
     })
 }
@@ -113,7 +109,7 @@ fn barrier(model: &Model<'_>, timeouts: &[Entry]) -> Option<Entry> {
     is_next.then(|| Entry::new(Wait::on_owner(timer, "barrier".to_owned()), None))
 }
 
-/// The countdown of the group's problem, such as an open transaction's. It stands above the first member involved.
+/// The countdown of the group's problem, such as an open transaction's. It belongs to the first member involved.
 fn of_problem(model: &Model<'_>) -> Option<Entry> {
     let problem = model.shown_problem()?;
     let member = problem.blockers.iter().chain(&problem.waiters).find_map(|subject| match subject {
@@ -144,57 +140,51 @@ fn all(model: &Model<'_>) -> Vec<Entry> {
     waits
 }
 
-/// The part of a line for the countdown of a card. It ends where the card does, so that the button at its end is never
-/// above the next card.
-fn stretch_above(card: Area, line: Area) -> Area {
-    let width = if card.width >= ROOMY { card.width } else { card.width.clamp(COMPACT.0, COMPACT.1) };
-    let x = (card.right() - width).max(line.x);
-    Area { x, width: (card.right() - x).max(WIDTH_MIN), ..line }
+impl Entry {
+    fn with_countdown(&self, read: impl FnOnce(&Countdown<'_>)) {
+        let since = self.since.min(Time(self.until.0.saturating_sub(RING_MIN)));
+        let what = Vec::from_iter(self.what.iter().map(String::as_str));
+        read(&Countdown { id: &self.id, what: &what, since, until: self.until });
+    }
+
+    /// A wait that is nearly over has no button to skip it.
+    fn can_be_skipped(&self, now: Time) -> bool {
+        self.until.since(now) >= SKIP_MIN
+    }
 }
 
-/// Draws the waits that fit on a line, each above its member's card. Returns the room that they take.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area], prefix: &str) -> Vec<Area> {
-    if line.width < WIDTH_MIN || !model.input.shows_future {
-        return Vec::new();
-    }
-    let mut space = Space::unbounded();
-    let mut taken = Vec::new();
-    for wait in all(model) {
-        // Measure the countdown, and limit it to the part of the line above its member's card.
-        let is_long = wait.until.since(wait.since) > Duration::from_secs(99);
-        let width = Font::SMALL_BOLD.width(&wait.what[0]) + CHROME + if is_long { 16.0 } else { -8.0 };
-        let width = width - if model.input.subject.may_adjust("commands") { 0.0 } else { SKIP_WIDTH };
-        let card = wait.member.and_then(|member| cards.get(model.card_of(member)?));
-        let line =
-            if model.input.size.is_narrow() { line } else { card.map_or(line, |card| stretch_above(*card, line)) };
-        let width = width.min(line.width);
-
-        // The ring of a session interrupts the wire on which no heartbeats come. Others stand beside it.
-        let indent = if !model.shows(HEARTBEATS) {
-            width / 2.0
-        } else if wait.id.starts_with("session") {
-            9.0
-        } else {
-            -16.0
-        };
-        let x = card.map_or(line.x, |card| card.center().x - indent).min(line.right() - width).max(line.x);
-        let area = Area { x, width, ..line };
-        if space.place([area]).is_none() {
-            continue;
+/// Gives each member its earliest countdown. That of the whole group goes to the first member that waits.
+pub fn attach(model: &Model<'_>, clients: &mut [Client]) {
+    let input = model.input;
+    let first_waiting = model.joined().next().map(|member| member.place);
+    for mut wait in all(model).into_iter().filter(|_| input.shows_future) {
+        let member = wait.member.or(model.awaited().first().copied()).or(first_waiting);
+        let client = member.and_then(|member| model.seat_of(member)).map(|seat| &mut clients[seat]);
+        let Some(client) = client.filter(|client| client.wait.is_none() && client.state.is_some()) else { continue };
+        wait.with_countdown(|countdown| countdown.attach(input, client));
+        if let Some(own) = &mut client.wait {
+            // A screen reader meets the countdown and its button apart from the member, so they name it.
+            wait.what = wait.named.take().unwrap_or(wait.what);
+            wait.with_countdown(|countdown| {
+                *own = world::Wait { wordings: own.wordings.clone(), ..countdown.on_owner(input) }
+            });
+            own.skip.take_if(|_| !wait.can_be_skipped(input.now));
         }
-
-        // Draw the countdown on a plate that hides the wires behind it.
-        let id = format!("{prefix}{}", wait.id);
-        picture.add(Item::new(format!("plate:{id}")).with(Part::rect(area.inset(-2.0, 2.0), 9.0).fill(Tone::Panel)));
-        let since = wait.since.min(Time(wait.until.0.saturating_sub(RING_MIN)));
-        let what = Vec::from_iter(wait.what.iter().map(String::as_str));
-        Countdown { id: &id, what: &what, since, until: wait.until }.draw(picture, model.input, area);
-
-        // A wait that is nearly over has no button to skip it.
-        if wait.until.since(model.input.now) < SKIP_MIN {
-            picture.controls.retain(|control| !area.holds(control.area));
-        }
-        taken.push(area);
     }
-    taken
+}
+
+/// Draws the earliest countdown on a line, apart from its member. Returns whether there is one.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, prefix: &str) -> bool {
+    let first = all(model).into_iter().next().filter(|_| line.width >= WIDTH_MIN && model.input.shows_future);
+    let Some(mut wait) = first else { return false };
+    if let Some(named) = wait.named.take() {
+        wait.what = named;
+    }
+    wait.id.insert_str(0, prefix);
+    let area = Area { width: line.width.min(Font::SMALL_BOLD.width(&wait.what[0]) + CHROME), ..line };
+    wait.with_countdown(|countdown| countdown.draw(picture, model.input, area));
+    if !wait.can_be_skipped(model.input.now) {
+        picture.controls.retain(|control| !area.holds(control.area));
+    }
+    true
 }

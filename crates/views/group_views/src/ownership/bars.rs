@@ -1,7 +1,8 @@
-//! Ownership bars: one row per partition, in its owner's color, red and striped while it has none.
+//! Ownership bars: one row per partition, in its owner's color, and dashed while it has none.
 //!
 //! Stripes in a member's color mean that it has the partition but does not read it.
 
+use parts::tag;
 use std::ops::Range;
 
 use engine::Time;
@@ -21,6 +22,8 @@ const PITCH_MIN: f32 = 1.0;
 const PITCH_PLAIN: f32 = 4.0;
 /// The height of a line of 12 px text.
 const LINE: f32 = 14.4;
+/// The height of the tag of a row.
+const TAG: f32 = 16.0;
 /// However short an interval is, it is this wide.
 const WIDTH_MIN: f32 = 4.0;
 /// Owners of one partition that get a stripe of its row.
@@ -81,7 +84,7 @@ impl Bars<'_> {
         let step = band_size(ledger, height);
         let labels =
             band_rows(count, step).take_while(|rows| rows.start < ROWS_MAX).map(|rows| band_label(ledger, rows));
-        Font::SMALL.widest(labels.chain([count.to_string()])) + 7.0
+        labels.chain([count.to_string()]).map(|label| tag::width(&label, TAG)).fold(0.0, f32::max) + 4.0
     }
 
     /// Whether there is too much for a row per partition.
@@ -101,7 +104,7 @@ impl Bars<'_> {
         let lanes = rows().map(|(index, _)| Part::rect(self.lane(index), 3.0).fill(Tone::Ink.shade(Shade::Trace)));
         let rows_ahead = if self.shows_future { &self.ledger.rows[..] } else { &[] };
         let ahead = rows_ahead.iter().enumerate().flat_map(|(index, row)| self.parts(index, row, Time::MAX));
-        let fade = |Color(tone, _)| Color(tone, if tone == Tone::Bad { Shade::Soft } else { Shade::Wash });
+        let fade = |Color(tone, _)| Color(tone, if tone == Tone::Accent { Shade::Soft } else { Shade::Wash });
         let pale = ahead.map(|part| Part { fill: part.fill.map(fade), ..part });
         picture.add(Item::new(format!("{}:lanes", self.id)).with_all(lanes).with_all(pale).with_all(self.row_labels()));
 
@@ -147,7 +150,7 @@ impl Bars<'_> {
         bands.filter(|(_, band)| band.height >= LINE - 0.1)
     }
 
-    /// The pauses of a row that are on the axis. The red ones come last, so that even the shortest is not covered.
+    /// The pauses of a row that are on the axis. Those without an owner come last, so that even the shortest is not covered.
     pub fn pauses(&self, row: &Row) -> Vec<Pause> {
         let mut pauses = pauses::of(row);
         pauses.retain(|pause| pause.to > self.axis.from && pause.from <= self.axis.to);
@@ -189,7 +192,7 @@ impl Bars<'_> {
             let [fill, stripes] =
                 super::stripes(pause.cause, self.roster, self.extent(index, (pause.from, pause.to), until));
             let is_striped = pause.from <= until && self.pitch() >= PITCH_PLAIN;
-            let opacity = if until > self.now && pause.cause != Cause::NoOwner { 0.2 } else { stripes.opacity };
+            let opacity = if until > self.now { stripes.opacity * 0.35 } else { stripes.opacity };
             parts.extend([fill, stripes.opacity(if is_striped { opacity } else { 0.0 })]);
         }
         parts
@@ -220,12 +223,8 @@ impl Bars<'_> {
                     let plate = Area::around(area.center(), label.width() + 2.0, (band.height - 2.4).min(20.0));
                     space.reserve(plate);
                     let [plate, _] = super::stripes(pause.cause, self.roster, plate);
-                    let ink = if pause.cause == Cause::NoOwner {
-                        Tone::Panel
-                    } else {
-                        super::pause_tone(pause.cause, self.roster)
-                    };
-                    item = item.with(plate).with(label.tone(ink));
+                    let ink = super::pause_tone(pause.cause, self.roster);
+                    item = item.with_all((pause.cause != Cause::NoOwner).then_some(plate)).with(label.tone(ink));
                 }
                 items.push(item.lasting(pause.to.min(self.now).since(pause.from.max(self.axis.from)).0).counting());
             }
@@ -253,11 +252,16 @@ impl Bars<'_> {
         }
     }
 
-    fn row_labels(&self) -> Vec<Text> {
+    /// A tag for each row, or for each band of thin rows.
+    fn row_labels(&self) -> Vec<Part> {
         let label = |(rows, band): (Range<usize>, Area)| {
-            Font::SMALL.text(band.at(0.0, 0.5).offset(-6.0, 0.0), band_label(self.ledger, rows)).dim().end()
+            let name = band_label(self.ledger, rows);
+            let width = tag::width(&name, TAG);
+            let area =
+                Area::around(band.at(0.0, 0.5).offset(-4.0 - width / 2.0, 0.0), width, TAG.min(band.height - 1.5));
+            tag::parts(area, &name, tag::State::Plain)
         };
-        self.bands().filter(|(rows, _)| self.ledger.rows[rows.start].exists).map(label).collect()
+        self.bands().filter(|(rows, _)| self.ledger.rows[rows.start].exists).flat_map(label).collect()
     }
 
     /// The owner's name where a row changes hands. Thin rows with the same owner share one.

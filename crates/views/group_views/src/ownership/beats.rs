@@ -32,7 +32,7 @@ pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
     let mut rest = &activities[..];
     while !rest.is_empty() {
         let (motion, later) = rest.split_at(motion_length(rest));
-        // The tiles of a crashed member stay until it is removed.
+        // The tags of a crashed member stay until it is removed.
         let moves =
             |kind: Kind| matches!(kind, Kind::Gets | Kind::IsRemoved) || (kind.lifts() && kind != Kind::Crashes);
         let hands_over = motion.iter().any(|activity| moves(activity.kind));
@@ -87,7 +87,7 @@ fn key_moment(motion: &[Activity<'_>], roster: &Roster<'_>, pace: Pace) -> Optio
     };
     let (consumers, tone) = match change.members[..] {
         [member] => (roster.title(member), roster.tone(member)),
-        _ => (roster.list(&change.members), if change.kind.lifts() { Tone::Bad } else { Tone::Accent }),
+        _ => (roster.list(&change.members), Tone::Accent),
     };
     let count = change.members.len();
     let sentence = change.kind.sentence_with(&consumers, count, &partitions);

@@ -6,7 +6,7 @@ use ordering::Order;
 use picture::{Area, Item, Part, Picture, Shade, Tone, point};
 use viewkit::Font;
 
-use super::{Bars, Cause, reserved, unowned};
+use super::{Bars, Cause, reserved};
 
 /// The narrowest column, in pixels.
 const COLUMN: f32 = 4.0;
@@ -16,15 +16,16 @@ const COLUMNS_MAX: usize = 160;
 pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     let area = bars.area;
     let total = bars.ledger.rows.len();
-    let is_red = |cause| matches!(cause, Cause::NoOwner | Cause::Loading);
+    let is_unowned = |cause| matches!(cause, Cause::NoOwner | Cause::Loading);
 
     // The background has the scale and, in a pale color, the future.
     let lane = Item::new(format!("{}:lanes", bars.id)).with(Part::rect(area, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
-    let ahead = bars.shows_future.then(|| columns(bars, bars.axis.to, is_red)).into_iter().flatten();
+    let ahead = bars.shows_future.then(|| columns(bars, bars.axis.to, is_unowned)).into_iter().flatten();
     let scale = [(area.y + 7.5, total), (area.bottom() - 7.5, 0)].into_iter().take((area.height / 15.0) as usize);
     let scale = scale.map(|(y, count)| Font::SMALL.text(point(area.x - 6.0, y), count.to_string()).dim().end());
-    picture
-        .add(lane.with_all(ahead.map(|column| Part::rect(column, 0.0).fill(Tone::Bad).opacity(0.2))).with_all(scale));
+    picture.add(
+        lane.with_all(ahead.map(|column| Part::rect(column, 0.0).fill(Tone::Accent).opacity(0.2))).with_all(scale),
+    );
 
     // Shade the time that has passed.
     let passed = Area { width: bars.axis.x(bars.now) - area.x, ..area };
@@ -33,7 +34,7 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
 
     // Partitions that were assigned but not read are striped in a member's color.
     if let Some(holder) = bars.causes().into_iter().find_map(Cause::holder) {
-        // The red columns cover the lower part of these.
+        // The blue columns cover the lower part of these.
         let unread = columns(bars, bars.now, |cause| !cause.precedes_reading());
         let stripes = unread.into_iter().flat_map(|column| reserved(column, 0.0, bars.roster.tone(holder)));
         let item = Item::new(format!("{}:reserved", bars.id)).with(Part::rect(area, 0.0)).with_all(stripes);
@@ -42,21 +43,21 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
         );
     }
 
-    // Partitions without an owner are red. A note explains the color, if there is room.
-    let red = columns(bars, bars.now, is_red).into_iter().flat_map(|column| unowned(column, 0.0));
+    // Partitions without an owner are blue. A note explains the color, if there is room.
+    let blue = columns(bars, bars.now, is_unowned).into_iter().map(|column| Part::rect(column, 0.0).fill(Tone::Accent));
     let partitions = bars.ledger.count();
     let wordings = [
         trn!(
             partitions,
-            "Red shows whether the partition had no owner",
-            "Red shows how many of the {partitions} partitions had no owner"
+            "Blue shows whether the partition had no owner",
+            "Blue shows how many of the {partitions} partitions had no owner"
         ),
-        trn!(partitions, "{partitions} partition. Red: no owner", "{partitions} partitions. Red: no owner"),
+        trn!(partitions, "{partitions} partition. Blue: no owner", "{partitions} partitions. Blue: no owner"),
     ];
     let note = Font::SMALL.fit(point(area.x + 8.0, area.y + 10.0), &wordings, area.width - 16.0).dim();
     let plate = Part::rect(note.bounds().inset(-3.0, 0.0), 4.0).fill(Tone::Panel);
     let note = (area.height >= 20.0).then(|| [plate, note.into()]).into_iter().flatten();
-    let counts = Item::new(format!("{}:counts", bars.id)).with(Part::rect(area, 0.0)).with_all(red).with_all(note);
+    let counts = Item::new(format!("{}:counts", bars.id)).with(Part::rect(area, 0.0)).with_all(blue).with_all(note);
     let counts = counts.omitting(bars.ledger.count() as u64, "partition");
     let label = trn!(
         partitions,

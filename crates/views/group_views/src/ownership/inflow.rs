@@ -21,9 +21,7 @@ pub struct Inflow<'a> {
     pub id: String,
     pub backlog: Backlog<'a>,
     pub area: Area,
-    /// Records fall to the bottom of an upright lane, and otherwise travel to its left end.
-    pub is_upright: bool,
-    pub tone: Tone,
+
     pub is_read: bool,
     /// The number to write at its far end.
     pub count: Option<u64>,
@@ -31,25 +29,14 @@ pub struct Inflow<'a> {
 
 impl Inflow<'_> {
     pub fn draw(&self, picture: &mut Picture, now: Time) {
-        // The lane's direction decides the size of a record and the ends of its path.
         let inner = self.area.inset(GAP, (self.area.height / 8.0).min(GAP));
         let (label, room) = self.label(inner);
-        let chip = if self.is_upright {
-            Size::new((inner.width / 5.0 - GAP).clamp(14.0, 34.0), (inner.height / 9.0).clamp(7.0, 16.0))
-        } else {
-            Size::new(if inner.width < 110.0 { 6.0 } else { 9.0 }, inner.height.min(14.0))
-        };
-        let record = |area: Area| {
-            Part::rect(area, 2.5).fill(self.tone.shade(Shade::Tint)).stroke(self.tone.shade(Shade::Vivid), 1.2)
-        };
+        let chip = Size::new(if inner.width < 110.0 { 6.0 } else { 9.0 }, inner.height.min(14.0));
+
+        // Color means the member here, so the records are gray.
+        let record = |area: Area| Part::rect(area, 2.5).fill(Tone::Dim.shade(Shade::Edge));
         let path = room.inset(chip.width / 2.0, chip.height / 2.0);
-        let ends = |area: Area| {
-            if self.is_upright {
-                [area.at(0.5, 0.0), area.at(0.5, 1.0)]
-            } else {
-                [area.at(1.0, 0.5), area.at(0.0, 0.5)]
-            }
-        };
+        let ends = |area: Area| [area.at(1.0, 0.5), area.at(0.0, 0.5)];
 
         // Draw the lane with its pile of unread records. Records that are still arriving leave their cells empty.
         let cells = self.cells(room, chip);
@@ -57,11 +44,11 @@ impl Inflow<'_> {
         let place = |own: &LogRecord| own.offset.checked_sub(self.backlog.next).map(|place| place as usize);
         let has_landed = |index: &usize| arriving.iter().all(|own| place(own) != Some(*index));
         let piled = (0..self.backlog.unread().min(cells.len() as u64) as usize).filter(has_landed);
-        let arrow = Part::arrow(ends(room), self.tone.shade(Shade::Soft), 1.2);
+        let arrow = Part::arrow(ends(room), Tone::Wire, 1.2);
         let lane = Item::new(&self.id).with(Part::rect(self.area, 7.0).fill(Tone::Panel).opacity(0.75));
         let lane = lane.with(arrow.opacity(if self.is_read { 1.0 } else { 0.0 }));
         let lane = lane.with_all(piled.map(|index| record(cells[index]))).with_all(label);
-        picture.add(lane.named(&self.id, self.tone).named("records", Tone::Ink));
+        picture.add(lane.named(&self.id, Tone::Ink).named("records", Tone::Ink));
 
         // An arriving record travels to its cell in the pile, or to the end of the lane if it is read at once.
         for own in &arriving {
@@ -70,7 +57,7 @@ impl Inflow<'_> {
             let (start, end) = match cell {
                 None => (start, end),
                 Some(None) => continue,
-                Some(Some(cell)) if self.is_upright => (picture::point(cell.center().x, start.y), cell.center()),
+
                 Some(Some(cell)) => (picture::point(start.x, cell.center().y), cell.center()),
             };
             let at = start.toward(end, now.since(own.appended.time).0 as f32 / CROSSING as f32);
@@ -83,14 +70,14 @@ impl Inflow<'_> {
 
     /// The count or the badge of a harm, if it fits, and the room that is left for records.
     fn label(&self, inner: Area) -> (Vec<Part>, Area) {
-        let end = if self.is_upright { inner.at(1.0, 0.0).offset(0.0, 8.0) } else { inner.at(1.0, 0.5) };
+        let end = inner.at(1.0, 0.5);
         let parts = match (self.count, self.backlog.harm) {
             (Some(count), _) => vec![Font::SMALL_BOLD.text(end, messages::grouped(count)).end().into()],
             (_, Some(harm)) => harm::badge(harm, end),
             _ => return (Vec::new(), inner),
         };
         let bounds = parts[0].bounds();
-        let room = if self.is_upright { inner.split_top(17.0, 0.0).1 } else { inner.split_right(bounds.width, 1.0).1 };
+        let room = inner.split_right(bounds.width, 1.0).1;
         let fits = self.area.holds(bounds) && room.width.min(room.height) >= 7.0;
         if fits { (parts, room) } else { (Vec::new(), inner) }
     }
@@ -100,8 +87,8 @@ impl Inflow<'_> {
         let columns = (((room.width + GAP) / (chip.width + GAP)) as usize).max(1);
         let rows = (((room.height + GAP) / (chip.height + GAP)) as usize).max(1);
         let cell = |index: usize| {
-            let (column, row) =
-                if self.is_upright { (index % columns, index / columns) } else { (index / rows, index % rows) };
+            let column = index / rows;
+            let row = index % rows;
             let center = room.row(rows - 1 - row, rows, GAP).column(column, columns, GAP).center();
             Area::around(center, chip.width, chip.height)
         };

@@ -58,9 +58,9 @@ fn beside(space: &mut Space, stop: Area, words: &str) -> Option<[Part; 3]> {
         space.place([Area::around(at((ARROW + width) / 2.0), ARROW + width, height)])?;
         let plate = Area::around(at(ARROW + width / 2.0), width, height);
         Some([
-            Part::rect(plate, height / 2.0).fill(Tone::Panel).stroke(Tone::Bad.shade(Shade::Soft), 1.0),
-            Font::SMALL_BOLD.text(plate.center(), words).middle().tone(Tone::Bad).into(),
-            Part::arrow([at(ARROW), at(0.0)], Tone::Bad, 1.5),
+            Part::rect(plate, height / 2.0).fill(Tone::Panel).stroke(Tone::Accent.shade(Shade::Soft), 1.0),
+            Font::SMALL_BOLD.text(plate.center(), words).middle().tone(Tone::Accent).into(),
+            Part::arrow([at(ARROW), at(0.0)], Tone::Accent, 1.5),
         ])
     })
 }

@@ -10,6 +10,8 @@ use crate::ownership::Bars;
 
 const MARGIN: f32 = 4.0;
 const RULER: f32 = 28.0;
+/// The room for the edges of a run's frame, and for the gap after it.
+const FRAME: f32 = 10.0;
 const TITLE: Extent = Extent::new(20.0, 30.0);
 /// The height of a partition's row. Even the minimum height is enough for a label.
 const ROW: Extent = Extent::new(14.4, 20.0);
@@ -17,7 +19,7 @@ const ROW_MAX: f32 = 72.0;
 /// The maximum number of labeled rows. Additional rows do not increase the total height.
 const LABELLED_MAX: usize = 24;
 const FOOTER: f32 = 24.0;
-const MEMBERS: f32 = 38.0 + gap::MEDIUM;
+const MEMBERS: f32 = 40.0 + gap::MEDIUM;
 /// The largest group for which the member list is shown.
 const MEMBERS_MAX: usize = 30;
 /// The minimum row height at which arriving records are drawn.
@@ -32,8 +34,8 @@ pub struct Layout {
     /// The width reserved for arriving records, to the right of the rows.
     pub inflow_width: f32,
     pub ruler: Area,
-    /// For each simulation run, the area of its title and the area of its partition rows.
-    pub runs: Vec<(Area, Area)>,
+    /// For each simulation run, its frame, the area of its title and the area of its partition rows.
+    pub runs: Vec<(Area, Area, Area)>,
     /// The panel of totals. If it is `None`, totals are shown beside the titles and countdowns move to the footer.
     pub panel: Option<Area>,
     pub footer: Option<Area>,
@@ -48,7 +50,8 @@ impl Layout {
         let rows = models.iter().map(|model| model.ledger.rows.len()).fold(1, usize::max);
 
         // Work out the height at which nothing has to be hidden.
-        let subject = Extent::fixed(RULER) + (TITLE + ROW * rows.clamp(2, LABELLED_MAX)) * count;
+        let subject = Extent::fixed(RULER)
+            + (TITLE + Extent::new(FRAME / 2.0, FRAME) + ROW * rows.clamp(2, LABELLED_MAX)) * count;
         let brackets = if models.iter().any(brackets::are_needed) { brackets::HEIGHT * count as f32 } else { 0.0 };
         let panel_min = (size.width >= PANEL_FROM).then_some(totals::HEADING + totals::BLOCK * count as f32);
         let preferred = (subject.preferred + brackets + FOOTER).max(panel_min.unwrap_or(0.0));
@@ -70,7 +73,8 @@ impl Layout {
         let below = if has_brackets { brackets::HEIGHT } else { 0.0 };
         let title = TITLE.at(subject.growth_in(rest.height - below * count as f32));
         let (ruler, rest) = rest.split_top(RULER, 0.0);
-        let height = rest.height / count as f32 - title - below;
+        let edges = FRAME * (0.5 + subject.growth_in(rest.height) / 2.0).min(1.0);
+        let height = rest.height / count as f32 - title - below - edges;
 
         // The rows and the ruler lie between the row labels on the left and the arriving records on the right.
         let gutter = models.iter().map(|model| Bars::gutter(&model.ledger, height)).fold(0.0, f32::max);
@@ -78,8 +82,10 @@ impl Layout {
         let inflow_width = if has_records { (rest.width * if count > 1 { 0.09 } else { 0.15 }).max(52.0) } else { 0.0 };
         let between = |area: Area| area.split_left(gutter, 0.0).1.split_right(inflow_width, 0.0).1;
         let run = |index: usize| {
-            let (line, rows) = rest.row(index, count, 0.0).split_top(title, 0.0);
-            (line.split_bottom(title.min(24.0), 0.0).0, between(Area { height, ..rows }))
+            let whole = rest.row(index, count, 0.0);
+            let (line, rows) = whole.split_top(title, 0.0);
+            let frame = Area { height: whole.height - edges * 0.3, ..whole.inset(-8.0, 0.0) };
+            (frame, line.split_bottom(title.min(24.0), 0.0).0, between(Area { height, ..rows }))
         };
         Layout {
             preferred_height: preferred + members.height + 2.0 * MARGIN,

@@ -2,13 +2,14 @@
 
 use engine::group::GroupType;
 use messages::{tr, trn};
-use picture::{Area, Color, Item, Part, Picture, Shade, Tone, point, text};
+use parts::frame::Frame;
+use picture::{Area, Item, Part, Picture, Shade, Tone, point, text};
 use viewkit::{Font, font_size};
 
 use super::side::{Period, Side};
 use super::{COUNTS, brackets, ruler};
 use crate::group::Model;
-use crate::ownership::{self, Bars, Cause, Cost, Measure, unowned};
+use crate::ownership::{self, Bars, Cause, Cost, Measure};
 
 /// The height of the panel's heading, and the height of one row of totals.
 pub const HEADING: f32 = 50.0;
@@ -74,7 +75,7 @@ fn item(side: &Side<'_>, sums: &[Sum]) -> Item {
         ))
     };
     let id = format!("total:{}", side.number);
-    let item = Item::new(&id).named(id, Tone::Bad).named("unowned", Tone::Bad).counting();
+    let item = Item::new(&id).named(id, Tone::Accent).named("unowned", Tone::Accent).counting();
     let phrases = sums.iter().filter_map(phrase);
     let label = phrases.reduce(|heading, detail| tr!("{heading}. {detail}")).unwrap_or_default();
     item.label(label).inside(format!("run:{}", side.number))
@@ -94,7 +95,7 @@ pub fn panel(picture: &mut Picture, sides: &[Side<'_>], area: Area) {
     };
     let title = Font::bold(font_size::LARGE).text(point(inner.x, area.y + 18.0), measure.title()).fit(inner.width);
     let detail = Font::SMALL.text(title.at.offset(0.0, 18.0), explanation).dim().fit(inner.width);
-    picture.add(Item::new("totals").with(Part::rect(area, 12.0).fill(Color::LANE)).with(title).with(detail));
+    picture.add(Item::new("totals").with(Frame::default().outline(area)).with(title).with(detail));
 
     // The number of cells that fit decides whether each change has its own total. All meters share one scale.
     let blocks = inner.split_top(HEADING, 0.0).1;
@@ -129,7 +130,6 @@ fn cell(model: &Model<'_>, sum: &Sum, largest: u64, area: Area) -> Vec<Part> {
     let large = [22.0, 18.0, 15.0].into_iter().map(Font::bold).find(|font| font.width(&amount) <= area.width + 8.0);
     let track = Area::new(area.x, area.y + 47.0, area.width, 10.0);
     let width = if value == 0 { 0.0 } else { (track.width * value as f32 / largest.max(value) as f32).max(6.0) };
-    let [fill, stripes] = unowned(Area { width, ..track }, 3.0);
 
     // The two small lines show how the time adds up, and the partition counts.
     let times =
@@ -148,8 +148,7 @@ fn cell(model: &Model<'_>, sum: &Sum, largest: u64, area: Area) -> Vec<Part> {
             .tone(if value > 0 { Tone::Ink } else { Tone::Faint })
             .into(),
         Part::rect(track, 3.0).fill(Tone::Ink.shade(Shade::Wash)),
-        fill,
-        if value == 0 { stripes.opacity(0.0) } else { stripes },
+        Part::rect(Area { width, ..track }, 3.0).fill(Tone::Accent),
         line(Font::SMALL, 66.0, if cost.stopped > 0 { &times } else { &[] }).dim().into(),
         line(Font::SMALL, 81.0, &counts).dim().into(),
     ]
@@ -216,7 +215,7 @@ pub fn inline(sides: &[Side<'_>], side: &Side<'_>, bars: &Bars<'_>, line: Area, 
 
     // Use the longest wording that fits beside the title, and append the extras that still fit.
     let room = line.width - Font::bold(font_size::TITLE).width(&side.title.name).min(line.width * 0.6) - 6.0;
-    let tone = if measure.value(cost) > 0 { Tone::Bad } else { scope.map_or(Tone::Good, |_| Tone::Dim) };
+    let tone = if measure.value(cost) > 0 { Tone::Accent } else { scope.map_or(Tone::Good, |_| Tone::Dim) };
     let mut words = Font::SMALL_BOLD.fit(line.at(1.0, 0.5), &wordings, room).tone(tone).end();
     for extra in extras {
         let longer = words.clone().then(format!(" · {extra}")).dim();

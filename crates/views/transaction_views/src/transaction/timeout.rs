@@ -40,11 +40,7 @@ pub fn attach(model: &Model<'_>, client: &mut Client, producer: &ProducerSnapsho
     };
     let is_set = input.run().scenario.producers.iter().any(|it| it.configs.contains_key("transaction.timeout.ms"));
     let is_shown = client.wait.is_some() || is_set || model.timeout.is_some();
-    flow::waits::attach(
-        input,
-        &Wait { what, ..Wait::on_owner(timer, format!("transaction:{}", producer.name)) },
-        client,
-    );
+    Wait { what, ..Wait::on_owner(timer, format!("transaction:{}", producer.name)) }.attach(input, client);
     if !is_shown && !viewkit::status::is_awaited(input, TimerKind::Transaction) {
         client.wait = None;
     }

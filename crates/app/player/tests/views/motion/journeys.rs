@@ -103,11 +103,12 @@ fn a_record_in_flight_lands_before_a_press_takes_effect() {
 }
 
 #[test]
-fn cards_take_their_time_to_make_room_for_a_consumer() {
-    let film = Film::of(&Case::parse("group try-rebalances 1284x450 bare\nadd +1000ms")).expect("it is offered");
-    let widths = Vec::from_iter(film.frames.iter().filter_map(|frame| Some(frame.item("consumer:A")?.body()?.width)));
-    let change = widths[0] - widths[widths.len() - 1];
-    assert!(change > 50.0 && widths.windows(2).all(|pair| (pair[0] - pair[1]).abs() < change / 15.0), "{widths:?}");
+fn members_take_their_time_to_make_room_for_a_consumer() {
+    let film =
+        Film::of(&Case::parse("group try-rebalances 1284x450 bare\nadd:analytics +1000ms")).expect("it is offered");
+    let tops = Vec::from_iter(film.frames.iter().filter_map(|frame| Some(frame.item("consumer:C")?.body()?.y)));
+    let change = tops[0] - tops[tops.len() - 1];
+    assert!(change > 20.0 && tops.windows(2).all(|pair| (pair[0] - pair[1]).abs() < change / 10.0), "{tops:?}");
 }
 
 #[test]

@@ -76,10 +76,12 @@ impl Names {
             is_number(number) && self.topics.contains(topic) && !topic.starts_with("__")
         };
         let find = |is_wanted: &dyn Fn(&str) -> bool| {
-            let has_frame =
-                |id: &str| id.starts_with("partition:") || id.starts_with("tile:") || id.starts_with("awaited:");
+            let has_frame = |id: &str| {
+                ["partition:", "tile:", "awaited:", "was:", "left:", "due:"].iter().any(|kind| id.starts_with(kind))
+            };
             let is_tag = |item: &Item| {
-                matches!(screen.view, "topic" | "overview" | "transaction" | "pipeline") && has_frame(own_id(item))
+                matches!(screen.view, "topic" | "overview" | "transaction" | "pipeline" | "group")
+                    && has_frame(own_id(item))
             };
             let items = screen.items.iter().filter(|item| !is_tag(item));
             let mut lines = items.flat_map(|item| texts(item).map(move |text| (item, text.content())));

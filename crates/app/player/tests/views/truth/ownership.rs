@@ -23,8 +23,9 @@ pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
         breaches.extend(total.filter(is_cut).map(|total| ("cost depends on the visible range", total)));
         let Some(group) = state.snapshot.groups.iter().find(|it| *it.group == *name) else { continue };
         let bars = reserved(state, group).filter_map(|partition| screen.item(&format!("bars{number}:{partition}")));
-        breaches
-            .extend(bars.filter(|bar| ends_red(bar)).map(|bar| ("reserved, but painted as unowned", bar.id.clone())));
+        breaches.extend(
+            bars.filter(|bar| ends_unowned(bar)).map(|bar| ("reserved, but painted as unowned", bar.id.clone())),
+        );
         if screen.states.len() == 1 && state.snapshot.share_consumers.is_empty() {
             let tiles = screen.items.iter().filter(|item| is_on_removed_member(item, state, group));
             breaches.extend(tiles.map(|tile| ("tile on a removed member", tile.id.clone())));
@@ -54,12 +55,12 @@ fn reserved(state: &State, group: &GroupSnapshot) -> impl Iterator<Item = String
     keepers.flat_map(|member| &member.assigned).map(ToString::to_string)
 }
 
-fn ends_red(bar: &Item) -> bool {
+fn ends_unowned(bar: &Item) -> bool {
     let rectangles = bar.parts.iter().filter(|it| matches!(it.shape, Shape::Rect(..)) && it.fill.is_some());
     let painted = rectangles.filter(|it| it.bounds().width > 0.0);
     // If several parts end at the same position, the last part is drawn on top.
     let last = painted.max_by_key(|it| (it.bounds().right() * 10.0).round() as i32);
-    last.is_some_and(|it| it.fill == Some(Color::from(Tone::Bad)) && it.bounds().width > SHORT_STOP)
+    last.is_some_and(|it| it.fill == Some(Color::from(Tone::Panel)) && it.bounds().width > SHORT_STOP)
 }
 
 fn is_on_removed_member(item: &Item, state: &State, group: &GroupSnapshot) -> bool {

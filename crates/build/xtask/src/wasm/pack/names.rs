@@ -16,7 +16,7 @@ const LESSON_PARTS: [&str; 8] =
 const TOOL_PARTS: [&str; 5] = ["tools", "labs", "failures", "logs", "api"];
 
 /// The views that share the crate `flow` with `topic`.
-const FLOW_VIEWS: [&str; 3] = ["transaction", "pipeline", "consumer"];
+const FLOW_VIEWS: [&str; 4] = ["transaction", "pipeline", "consumer", "group"];
 
 /// The pack for a module of this size that these parts use.
 pub fn pack_of(users: &BTreeSet<&str>, bytes: u64) -> String {
@@ -30,7 +30,7 @@ pub fn pack_of(users: &BTreeSet<&str>, bytes: u64) -> String {
 
     // These views are the largest, so they must not load a pack of odds and ends for the little that they share with it.
     let is_odds_and_ends = ["simulator-extras", "simulator-group", "incident-extras", "views-shared"].contains(&name);
-    if is_odds_and_ends && FLOW_VIEWS.iter().any(|view| users.contains(view)) {
+    if is_odds_and_ends && FLOW_VIEWS.iter().any(|view| *view != "group" && users.contains(view)) {
         return "simulator".to_owned();
     }
     spare_figures(name, users).to_owned()

@@ -4,22 +4,18 @@ use messages::{tr, trn};
 use moves::actions;
 use moves::actions::Verb;
 use ordering::Order;
-use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Tone, marks, point};
+use parts::frame::{self, Frame};
+use parts::wire::{self, Look};
+use parts::{Status, tag};
+use picture::{Area, Icon, Item, ItemId, Part, Picture, Tone, point};
 use viewkit::layout::Attention;
-use viewkit::{Find, Font, Offers, font_size, shapes};
+use viewkit::{Find, Font, Offers, shapes};
 
 use super::{Lookup, LookupPhase};
 use crate::folding;
-use crate::ownership::unowned;
 
 /// The narrowest card.
 const CARD_MIN: f32 = 88.0;
-
-/// The color of a broker and of the partitions that it leads. Blue is left to the group, and red to trouble.
-pub fn tone(broker: u32) -> Tone {
-    const ORDER: [u8; 6] = [7, 2, 1, 3, 6, 5];
-    Tone::Series(ORDER[broker as usize % ORDER.len()])
-}
 
 /// Adds the brokers that fit, the replicas of the group's partition first, and the arrow to its leader from `slot`.
 pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) {
@@ -53,7 +49,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
         let offers = Offers::of(lookup.input, |state| actions::broker(state, id));
         let item = ItemId::Broker(id).to_string();
         let rest = offers.place(picture, (&item, &title), &[&[Verb::Kill, Verb::Start]], line, 40.0);
-        picture.add(broker(lookup, id, card, rest.width, is_found && !is_host && replicas.contains(&id)));
+        picture.add(broker(lookup, id, card, rest, is_found && !is_host && replicas.contains(&id)));
         if is_host {
             add_group(picture, lookup, card, slot);
         }
@@ -78,7 +74,7 @@ fn follower_role(lookup: &Lookup<'_>, id: u32) -> [String; 3] {
         lookup.is_up(other) && lookup.partition().is_some_and(|it| it.isr.contains(&other) && it.leader != Some(other))
     };
     let next = lookup.partition().and_then(|it| it.replicas.iter().copied().find(|other| may_lead(*other)));
-    let partition = viewkit::names::short_partition(lookup.number as u32);
+    let partition = lookup.name();
     let (long, short) = if next == Some(id) {
         (tr!("Replica of {partition}, next in line"), tr!("Next in line"))
     } else if may_lead(id) {
@@ -91,69 +87,61 @@ fn follower_role(lookup: &Lookup<'_>, id: u32) -> [String; 3] {
     [long, short.to_owned(), tr!("Replica").to_owned()]
 }
 
-fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower: bool) -> Item {
+fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title: Area, is_follower: bool) -> Item {
     let name = ItemId::Broker(id).to_string();
-    let is_up = lookup.is_up(id);
-    let content_area = content_area(card);
-    let (tone, icon) = if is_up { (tone(id), Icon::Server) } else { (Tone::Bad, Icon::Bolt) };
-    let body = if is_up {
-        marks::tinted_card(card, tone)
-    } else {
-        Part::rect(card, 12.0).stroke(tone, 1.5).dash(Dash::Dashed)
-    };
-    let at = point(content_area.x + 9.0, (card.y + content_area.y) / 2.0);
-    let size = if card.width < 160.0 { 13.0 } else { 15.0 };
-    let [long, short] = lookup.input.subject.broker_titles(id);
-    let titles = [if is_up { long.clone() } else { tr!("{broker} is down", broker = long) }, long, short];
-    let title = Font::bold(size).fit(at.offset(12.0, 0.0), &titles, title_room - 20.0).tone(tone);
-    let roles = follower_role(lookup, id);
-    let role = Font::BODY.fit(content_area.center(), &roles, content_area.width - 4.0).dim().middle();
-    let outline = Part::rect(content_area, 9.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed);
-    let replica = is_follower.then(|| [outline, role.into()]).into_iter().flatten();
-    let item = Item::new(&name).with(body).with(Part::icon(icon, at, 15.0, tone)).with(title).with_all(replica);
-    item.named(name, tone).label(&titles[0])
+    let titles = lookup.input.subject.broker_titles(id);
+    let mut frame = Frame { title: titles.to_vec(), icon: Some(Icon::Server), ..Frame::default() };
+    let mut label = titles[0].clone();
+    if !lookup.is_up(id) {
+        let note = Some(Status::new(tr!("Down"), Tone::Bad));
+        frame = Frame { note, icon: Some(Icon::Bolt), state: frame::State::Down, ..frame };
+        label = tr!("{broker} is down", broker = label);
+    }
+    let mut item = Item::new(&name).with_all(frame.parts(card, title).0);
+    if is_follower {
+        let roles = follower_role(lookup, id);
+        label = tr!("{heading}. {detail}", heading = label, detail = roles[0]);
+        let (tag, line) = places(lookup, card);
+        item = item.with_all(tag::parts(tag, &lookup.name(), tag::State::Follower));
+        item = item.with(Font::SMALL.centered(line, &roles[1..]).dim());
+    }
+    item.named(name, Tone::Ink).label(label)
 }
 
-fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area) {
-    let content_area = content_area(card);
-    let is_led = lookup.leader(lookup.number).is_some();
-    let tone = if is_led { Tone::Accent } else { Tone::Bad };
+/// The places in a broker of the group's partition, and of the line below it.
+fn places(lookup: &Lookup<'_>, card: Area) -> (Area, Area) {
+    let room = content_area(card);
+    let height = if room.height >= 80.0 { tag::HEIGHT } else { tag::LOW };
+    let rise = if room.height >= 56.0 { 16.0 } else { 8.0 };
+    let tag = Area::around(room.center().offset(0.0, -rise), tag::width(&lookup.name(), height), height);
+    (tag, Area { y: tag.bottom() + 2.0, height: 16.0, ..card.inset(2.0, 0.0) })
+}
 
-    // An arrow leads from the group's partition to the broker. It is dotted if the partition has no running leader.
+/// The leader of the group's partition is the coordinator. Its tag comes from the strip, along an arrow.
+fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area) {
+    let is_led = lookup.leader(lookup.number).is_some();
     let start = slot.at(0.5, 1.0);
     let end = card.at(0.5, 0.0).offset(0.0, -2.0);
-    let turn = start.y + (end.y - start.y) * 0.4;
-    let route = [start, point(start.x, turn), point(end.x, turn), end];
-    let dash = if is_led { Dash::Solid } else { Dash::Dotted };
-    picture.add(Item::new("leader").with(Part::rect(slot, 0.0)).with(Part::arrow(route, tone, 2.0).dash(dash)).cause());
+    let turn = end.y - 14.0;
+    let route = vec![start, point(start.x, turn), point(end.x, turn), end];
+    let arrow = wire::part(route, if is_led { Look::Accented } else { Look::Unused }, true);
+    picture.add(Item::new("leader").with(Part::rect(slot, 0.0)).with(arrow).cause());
+
+    let (area, line) = places(lookup, card);
+    let (state, tone, titles) = match is_led {
+        true => (tag::State::Leader, Tone::Accent, [tr!("Group coordinator"), tr!("Coordinator")]),
+        false => (tag::State::Harmed, Tone::Bad, [tr!("No coordinator"), tr!("Down")]),
+    };
+    let mut item = Item::new("coordinator").with_all(tag::parts(area, &lookup.name(), state));
+    item = item.with(Font::SMALL_BOLD.centered(line, &titles).tone(tone));
 
     // Only a running coordinator knows the group's state and its members.
-    let group = lookup.input.run().snapshot.group(lookup.group);
-    let status = if is_led && let Some(group) = group {
+    let below = line.moved(0.0, line.height);
+    if let Some(group) = lookup.input.run().snapshot.group(lookup.group).filter(|_| is_led && card.holds(below)) {
         let members = trn!(members = group.members.len(), "{members} member", "{members} members");
-        [format!("{} · {members}", group.state.name()), members, String::new()]
-    } else {
-        [String::new(), String::new(), String::new()]
-    };
-    let titles = if is_led {
-        [tr!("Group coordinator"), tr!("Coordinator"), tr!("Leader")]
-    } else {
-        [tr!("No coordinator"), tr!("Down"), tr!("Down")]
-    };
-
-    // Fit the text to the box. Only a tall box has room for the icon.
-    let room = content_area.width - 6.0;
-    let is_tall = content_area.height >= 76.0;
-    let size = if room >= 170.0 && content_area.height >= 42.0 { font_size::TITLE } else { font_size::SMALL };
-    let at = content_area.center().offset(0.0, if is_tall { 4.0 } else { -8.0 });
-    let title = Font::bold(size).fit(at, &titles, room);
-    let status = Font::SMALL.fit(at.offset(0.0, size + 4.0), &status, room);
-    let sign = Part::icon(if is_led { Icon::Crown } else { Icon::Cross }, at.offset(0.0, -24.0), 22.0, Tone::Panel);
-
-    // The box enters from the partition, along the arrow. It is striped if there is no coordinator.
-    let [body, stripes] = unowned(content_area, 9.0);
-    let item = Item::new("coordinator").with(body.fill(tone)).with(stripes.opacity(if is_led { 0.0 } else { 0.2 }));
-    let item = item.with(sign.opacity(if is_tall { 1.0 } else { 0.0 }));
-    let item = item.with_all([title, status].map(|line| line.middle().tone(Tone::Panel))).named("coordinator", tone);
-    picture.add(item.enters_from(slot.center()).via([point(end.x, turn)]).floating().label(titles[0]));
+        let wordings = [format!("{} · {members}", group.state.name()), members, String::new()];
+        item = item.with(Font::SMALL.centered(below, &wordings).dim());
+    }
+    let item = item.named("coordinator", tone).label(titles[0]);
+    picture.add(item.enters_from(slot.center()).via([point(end.x, turn)]).floating());
 }

@@ -61,7 +61,9 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) {
     // The title says where the offsets are stored.
     let partition = format!("{OFFSETS}-{}", lookup.number);
     let titles = [tr!("Committed offsets in {partition}"), tr!("Committed offsets").to_owned()];
-    let card = Item::new("committed").with(marks::card(area)).with(Font::SMALL_BOLD.left(title_line, &titles));
+    let card = Item::new("committed")
+        .with(parts::frame::Frame::default().outline(area))
+        .with(Font::SMALL_BOLD.left(title_line, &titles));
     let card = card.named("committed", Tone::Accent).label(&titles[0]);
     if current.is_empty() {
         let sentence = tr!("No offset is committed yet.");

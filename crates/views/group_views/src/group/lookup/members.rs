@@ -2,8 +2,11 @@
 
 use messages::{tr, trn};
 use moves::actions::has_ended;
-use picture::{Area, Item, Picture, marks};
-use viewkit::{Font, font_size, gap};
+use parts::Face;
+use parts::client::{self, State};
+use picture::Tone;
+use picture::{Area, Item, Picture};
+use viewkit::{Font, gap};
 
 use super::{Lookup, LookupPhase};
 use crate::ownership::Roster;
@@ -25,7 +28,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
             ],
         ),
     };
-    let width = |title: &str| marks::pill_width(title, font_size::BODY);
+    let width = |title: &str| line.height + gap::MEDIUM + Font::BODY_BOLD.width(title);
     let Some(title) = titles.iter().find(|title| width(title) <= line.width) else { return };
 
     // The consumers know their coordinator only after the last phase of the lookup.
@@ -37,10 +40,13 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
         None => (tr!("Looking for the coordinator with FindCoordinator").to_owned(), tr!("Searching").to_owned()),
     };
 
-    // Draw the title, and the longest note that fits beside it.
-    let (pill, rest) = line.inset(0.0, 2.0).split_left(width(title), gap::MEDIUM);
-    let status = Font::BODY.choose(&[long.as_str(), short.as_str(), ""], rest.width);
-    let item = Item::new(&id).with_all(marks::pill(pill, title, font_size::BODY, roster.tone(0), is_running));
-    let item = item.with(Font::BODY.text(rest.at(0.0, 0.5), status)).named(id, roster.tone(0));
+    // Draw the first member's avatar, the title, and the longest note that fits beside it.
+    let (avatar, rest) = line.split_left(line.height, gap::MEDIUM);
+    let (name, rest) = rest.split_left(Font::BODY_BOLD.width(title), gap::MEDIUM);
+    let face = Face::of_all([roster.label(0)]).remove(0);
+    let state = if is_running { State::Running } else { State::Absent };
+    let item = Item::new(&id).with_all(client::avatar(&face, avatar.center(), line.height / 2.0, state, None));
+    let item = item.with(Font::BODY_BOLD.left(name, &[title]));
+    let item = item.with(Font::BODY.left(rest, &[long.as_str(), short.as_str(), ""]).dim()).named(id, Tone::Ink);
     picture.add(item.label(tr!("{heading}. {detail}", heading = titles[0], detail = long)));
 }

@@ -1,20 +1,22 @@
-//! The partitions of `__consumer_offsets` in a row, each in its leader's color, with the group's own picked out.
+//! The partitions of `__consumer_offsets` in a row, each above its leader's id, with the group's own as a tag.
 
 use messages::{tr, trn};
+use parts::tag;
+use parts::wire::{self, Look};
 use picture::{Area, Item, Part, Picture, Shade, Tone, point, text};
 use viewkit::labels::Space;
 use viewkit::{Font, font_size};
 
-use super::{Lookup, LookupPhase, brokers};
-use crate::ownership::{OFFSETS, unowned};
+use super::{Lookup, LookupPhase};
+use crate::ownership::OFFSETS;
 
 /// With more partitions than this, the topic is one plain bar.
 const CELLS_MAX: usize = 150;
-const SLOT_WIDTH: f32 = 50.0;
+const SLOT_WIDTH: f32 = 60.0;
 
 /// Adds the strip in the middle of `area`, with an arrow from `source`. Returns the place of the group's partition.
 pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area) -> Area {
-    let bar = Area::around(area.at(0.5, 0.56), area.width, (area.height * 0.24).max(22.0));
+    let bar = Area::around(area.at(0.5, 0.56), area.width, 22.0);
     let cell = |number: usize| bar.column(number, lookup.count, if lookup.count > CELLS_MAX { 0.0 } else { 1.0 });
     let x = cell(lookup.number).center().x.clamp(bar.x + SLOT_WIDTH / 2.0, bar.right() - SLOT_WIDTH / 2.0);
     let slot = Area::around(point(x, bar.center().y), SLOT_WIDTH, bar.height + 12.0);
@@ -23,10 +25,10 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
 
     // Draw a cell for each partition, with its number inside and its leader's id below, where these fit.
     let space = Space::unbounded().avoiding(is_found.then_some(slot));
-    let mut item = Item::new("offsets").with(Part::rect(bar, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
+    let mut item = Item::new("offsets").with(Part::rect(bar, 3.0));
     let cell_count = if lookup.count <= CELLS_MAX { lookup.partitions.len().min(lookup.count) } else { 0 };
     for number in 0..cell_count {
-        let color = lookup.leader(number).map_or(Tone::Bad.into(), |id| brokers::tone(id).shade(Shade::Soft));
+        let color = lookup.leader(number).map_or(Tone::Bad.into(), |_| Tone::Lane.shade(Shade::Tint));
         let area = cell(number);
         let is_led = lookup.leader(number).is_some();
         let label = |content: String| Font::SMALL.text(area.center(), content).middle();
@@ -35,9 +37,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
         let label = label(number.to_string()).tone(if is_led { Tone::Ink } else { Tone::Panel });
         item = item.with(Part::rect(area, 2.0).fill(color)).with_all(is_shown.then_some(label));
         let leader = if has_leaders && space.is_free(area) { lookup.leader(number) } else { None };
-        let below = |id: u32| {
-            Font::SMALL.text(area.at(0.5, 1.0).offset(0.0, 9.0), id.to_string()).middle().tone(brokers::tone(id))
-        };
+        let below = |id: u32| Font::SMALL.text(area.at(0.5, 1.0).offset(0.0, 9.0), id.to_string()).middle().dim();
         item = item.with_all(leader.map(below).filter(|id| id.width() <= area.width));
     }
     if has_leaders {
@@ -71,18 +71,12 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     let start = source.at(0.5, 1.0);
     let turn = source.bottom() + (slot.y - 18.0 - source.bottom()).max(0.0) * 0.5;
     let route = [start, point(start.x, turn), point(x, turn), point(x, slot.y - 2.0)];
-    picture.add(Item::new("route").with(Part::arrow(route, Tone::Accent, 2.0)).cause());
+    picture.add(Item::new("route").with(wire::part(route.to_vec(), Look::Accented, true)).cause());
 
-    // The partition has its leader's color. It is red and striped if it has no running leader.
     let is_lost = lookup.partition().is_some() && lookup.leader(lookup.number).is_none();
-    let [body, stripes] = unowned(slot, 8.0);
-    let name =
-        Font::bold(font_size::HEADING).text(slot.center(), format!("P{}", lookup.number)).middle().tone(Tone::Panel);
-    let led = lookup.leader(lookup.number).map_or(Tone::Accent, brokers::tone);
-    let item =
-        item.with(body.fill(if is_lost { Tone::Bad.into() } else { led.shade(Shade::Text) }).stroke(Tone::Panel, 2.0));
-    let item = item.with(stripes.opacity(if is_lost { 0.3 } else { 0.0 })).with(name.fit(SLOT_WIDTH - 2.0));
-    let item = item.enters_from(start).via(&route[1..3]).named("slot", led);
+    let (state, tone) = if is_lost { (tag::State::Harmed, Tone::Bad) } else { (tag::State::Moved, Tone::Accent) };
+    let item = item.with_all(tag::parts(slot, &lookup.name(), state));
+    let item = item.enters_from(start).via(&route[1..3]).named("slot", tone);
     picture.add(item.label(tr!("The group's partition is {number}", number = lookup.number)).inside("offsets"));
     slot
 }
