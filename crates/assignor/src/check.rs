@@ -5,6 +5,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 use crate::java::{self, compare_strings};
+use crate::sort;
 use crate::{InputProblem, TopicPartition};
 
 /// The fields of a member that validation needs.
@@ -74,7 +75,8 @@ pub(crate) fn static_first<'a>(by_id: &[u32], instances: impl Iterator<Item = Op
     }
     let instance = |member: &u32| instances[*member as usize];
     let mut order: Vec<u32> = (0..instances.len() as u32).filter(|member| instance(member).is_some()).collect();
-    order.sort_by(|one, other| compare_strings(instance(one).unwrap_or_default(), instance(other).unwrap_or_default()));
+    let name = |member: u32| instance(&member).unwrap_or_default();
+    sort::indexes(&mut order, &|one, other| compare_strings(name(one), name(other)));
     order.extend(by_id.iter().filter(|member| instance(member).is_none()));
     order
 }

@@ -34,6 +34,7 @@ mod check;
 mod error;
 mod partition;
 mod ranges;
+mod sort;
 
 pub mod client;
 pub mod java;

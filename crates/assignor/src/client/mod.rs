@@ -14,6 +14,7 @@ use alloc::borrow::ToOwned;
 use alloc::vec::Vec;
 
 use crate::check::{self, MemberView, Sorted};
+use crate::sort;
 use crate::{Assignment, AssignorError, InputProblem, TopicPartition};
 use layout::Layout;
 
@@ -164,12 +165,14 @@ impl Assignor {
     fn members_for_librdkafka<'a>(self, members: &[Member<'a>]) -> Vec<Member<'a>> {
         let mut renamed: Vec<_> = members.iter().map(|member| Member { instance_id: None, ..*member }).collect();
         if matches!(self, Self::Range | Self::RoundRobin) {
-            let mut by_id: Vec<_> = (0..members.len()).filter(|place| members[*place].instance_id.is_some()).collect();
-            by_id.sort_by_key(|place| members[*place].id);
+            let at = |place: u32| &members[place as usize];
+            let mut by_id: Vec<_> =
+                (0..members.len() as u32).filter(|place| at(*place).instance_id.is_some()).collect();
+            sort::indexes(&mut by_id, &|one, other| at(one).id.cmp(at(other).id));
             let mut by_instance = by_id.clone();
-            by_instance.sort_by_key(|place| members[*place].instance_id);
+            sort::indexes(&mut by_instance, &|one, other| at(one).instance_id.cmp(&at(other).instance_id));
             for (place, donor) in by_instance.into_iter().zip(by_id) {
-                renamed[place].id = members[donor].id;
+                renamed[place as usize].id = at(donor).id;
             }
         }
         renamed

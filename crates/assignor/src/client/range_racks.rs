@@ -9,6 +9,7 @@ use super::Group;
 use super::layout::Layout;
 use super::racks::Racks;
 use crate::check::Subscribers;
+use crate::sort;
 use crate::{Assignment, TopicPartition};
 
 /// Returns `None` if racks have no effect: no member shares a rack with a partition, or all partitions are in all
@@ -39,7 +40,7 @@ pub(super) fn assign(
     }
     states.iter_mut().for_each(|state| state.assign_remaining(&mut assignment));
     for list in &mut assignment {
-        list.sort_by_key(|own| (layout.name_rank[own.topic as usize], own.partition));
+        sort::by_key(list, |own| [layout.name_rank[own.topic as usize], own.partition]);
     }
     Some(assignment)
 }

@@ -5,6 +5,7 @@
 use alloc::collections::BTreeMap;
 
 use crate::TopicPartition;
+use crate::sort;
 
 /// The insertion order of topics in a map.
 #[derive(Clone, Default)]
@@ -27,6 +28,9 @@ impl TopicOrder {
 
     /// Sorts a member's partitions: topics in this order, each with its partitions ascending.
     pub fn sort(&self, list: &mut [TopicPartition]) {
-        list.sort_by_key(|own| (self.ranks.get(&own.topic).copied(), own.partition));
+        // No rank is below minus the number of topics. A topic without one comes first.
+        let shift = self.ranks.len() as i64 + 1;
+        let place = |topic: u32| self.ranks.get(&topic).map_or(0, |rank| (rank + shift) as u32);
+        sort::by_key(list, |own| [place(own.topic), own.partition]);
     }
 }

@@ -9,6 +9,7 @@ use core::cmp::Ordering;
 use super::Spec;
 use super::spec::Numbers;
 use super::topic_order::TopicOrder;
+use crate::sort;
 use crate::{Assignment, AssignorError, TopicPartition};
 
 /// The member index that means "no owner".
@@ -37,7 +38,7 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
     builder.keep()?;
     let mut topics: Vec<u32> =
         (0..spec.group.topics.len() as u32).filter(|topic| !builder.subscribers[*topic as usize].is_empty()).collect();
-    topics.sort_by(|one, other| builder.compare_topics(*one, *other));
+    sort::indexes(&mut topics, &|one, other| builder.compare_topics(one, other));
     builder.assign_remaining(&topics);
     topics.retain(|topic| builder.subscribers[*topic as usize].len() >= 2);
     builder.balance(&topics);
@@ -135,7 +136,7 @@ impl Builder<'_> {
 
     fn balancer(&self, topic: u32) -> Balancer {
         let mut members = self.subscribers[topic as usize].clone();
-        members.sort_by_cached_key(|member| self.sizes[*member as usize]);
+        sort::by_key(&mut members, |member| [self.sizes[*member as usize]]);
         Balancer::new(members, &self.sizes)
     }
 

@@ -3,8 +3,9 @@
 use messages::tr;
 use partitioner::encoding::Encoding;
 use partitioner::{Decision, Hashed, SignRule};
+use parts::record::Record;
 use picture::font::{self, Face};
-use picture::marks::{self, Emphasis};
+use picture::marks;
 use picture::{Area, Dash, Icon, Item, Part, Picture, Shade, Tone, text};
 
 use crate::map::{Key, Mapping, Route};
@@ -92,8 +93,7 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, is_staged: 
     let (size, height, longest) = if is_staged { (15.0, 38.0, 170.0) } else { (13.0, 30.0, area.width * 0.22) };
     let width = (marks::key_chip_width(&key.shown(), size) + 6.0).min(longest).max(40.0);
     let (chip, rest) = area.split_left(width, if is_staged { 0.0 } else { 9.0 });
-    let chip =
-        marks::key_chip(Area::around(chip.center(), width, height), &key.shown(), key.style, size, Emphasis::Solid);
+    let chip = Record::new(key.shown(), key.style).parts(Area::around(chip.center(), width, height));
     picture.add(Item::new("arithmetic:key").with_all(chip).cause());
 
     // The calculation fills the remaining width. A screen reader gets it as text.

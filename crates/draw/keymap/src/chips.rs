@@ -1,10 +1,11 @@
 //! Draws each key in its column: its chip, the outline and arrow that it leaves behind, and its records.
 
+use parts::record::{self, Record, State};
+use parts::wire;
 use std::collections::BTreeMap;
 
 use messages::tr;
 use picture::font::{self, Face};
-use picture::marks::{self, Emphasis};
 use picture::{Area, Item, Part, Picture, Point, Shade, Swatch, Text, Tone, point, text};
 
 use crate::grid::{Column, DOTS_MAX, Grid};
@@ -76,9 +77,9 @@ impl Cell<'_> {
         Area::around(self.grid.center(self.column, partition), self.column.chip_width, height)
     }
 
-    fn parts(&self, area: Area, emphasis: Emphasis) -> Vec<Part> {
+    fn parts(&self, area: Area, state: State) -> Vec<Part> {
         let key = self.placed.key;
-        marks::key_chip(area, &key.shown(), key.style, self.grid.font_size, emphasis)
+        Record::new(key.shown(), key.style).in_state(state).parts(area)
     }
 
     /// In a row of several partitions, says under a chip which of them it is in.
@@ -101,21 +102,15 @@ impl Cell<'_> {
         let Placed { key, now, before } = *self.placed;
 
         // If some keys moved, the keys that stayed are toned down.
-        let emphasis = if self.is_selected {
-            Emphasis::Solid
-        } else if outcome.moved > 0 && now == before {
-            Emphasis::Quiet
-        } else {
-            Emphasis::Edged
-        };
+        let state = if outcome.moved > 0 && now == before && !self.is_selected { State::Pale } else { State::Settled };
 
         // A key that moved within its row has no arrow, so its tag also names the previous partition.
         let area = self.area(now);
         let row = self.grid.row_of(now);
         let before_in_row = if self.grid.row_of(before) == row { before } else { None };
-        let ring = Part::rect(area.inset(-2.5, -2.5), (area.height * 0.3).min(10.0) + 2.5).stroke(key.style.tone, 1.25);
+        let ring = Part::rect(area.inset(-2.5, -2.5), record::corner(area) + 2.5).stroke(Tone::Accent, 2.0);
         let item = Item::new(key.id())
-            .with_all(self.parts(area, emphasis))
+            .with_all(self.parts(area, state))
             .with(ring.opacity(if self.is_selected { 1.0 } else { 0.0 }))
             .with(self.tag(area, before_in_row, now))
             .named(key.id(), key.style.tone)
@@ -132,7 +127,7 @@ impl Cell<'_> {
         let area = self.area(before);
         let area = area.inset(0.0, ((area.height - 24.0) / 4.0).clamp(0.0, 3.0));
         Item::new(format!("outline:{}:{}", place_id(before), key.text))
-            .with_all(self.parts(area, Emphasis::Ghost))
+            .with_all(self.parts(area, State::Outline))
             .with(self.tag(area, None, before))
             .named("outlines", Tone::Dim)
             .cause()
@@ -149,16 +144,11 @@ impl Cell<'_> {
         let bottom = lower.y;
         let clearance = ((bottom - top - 6.0) / 2.0).clamp(0.0, if self.is_selected { 6.0 } else { 4.0 });
         let ends = if is_down { [top, bottom - clearance] } else { [bottom, top + clearance] };
-        let (shade, width) = if self.is_selected { (Shade::Solid, 2.0) } else { (Shade::Vivid, 1.4) };
-        let points = ends.map(|y| point(self.column.x, y));
-        let color = key.style.tone.shade(shade);
-        let line = if change == Change::Comparison {
-            Part::line(points, color, width)
-        } else {
-            Part::arrow(points, color, width)
-        };
+        let points = Vec::from(ends.map(|y| point(self.column.x, y)));
+        let [line, head] = wire::moving(points, key.style.tone.shade(Shade::Edge));
+        let head = (change != Change::Comparison).then_some(head);
         let route = format!("{}:{}", place_id(before), place_id(now));
-        Item::new(format!("arrow:{route}:{}", key.text)).with(line).cause()
+        Item::new(format!("arrow:{route}:{}", key.text)).with(line).with_all(head).cause()
     }
 
     /// A dot per record, on the top edge of the key's place in that partition. Dots stay when the key moves, and get

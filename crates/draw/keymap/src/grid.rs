@@ -1,10 +1,10 @@
 //! Lays out one row per partition and one column per key, and decides what to aggregate when they do not fit.
 
+use parts::record::Lettering;
 use std::ops::Range;
 
 use ordering::Order;
-use picture::font::{self, Face};
-use picture::{Area, Point, marks, point};
+use picture::{Area, Point, point};
 
 use crate::outcome::{Change, Outcome};
 
@@ -44,7 +44,6 @@ pub struct Grid {
     /// The left edge and the width of the bars for keys without a column.
     pub overflow: Option<(f32, f32)>,
     pub chip_height: f32,
-    pub font_size: f32,
     /// The keys of a row stand side by side, instead of each having a column.
     is_wrapped: bool,
 }
@@ -87,27 +86,18 @@ impl Grid {
         let last_partition = rows.iter().map(|row| row.partitions.end.saturating_sub(1)).max().unwrap_or(1);
         let digits = last_partition.to_string().len() as f32;
         let title_width = match (is_narrow, span) {
-            (true, 1) => 19.0 + digits * 9.0,
+            (true, 1) => 24.0 + digits * 8.0,
             (true, _) => 28.0 + digits * 18.0,
             (false, 1) if height < 38.0 && area.width >= 760.0 => 132.0,
             (false, _) => 108.0,
         };
 
         // In a row of several partitions, a chip leaves room for the partition number below it.
-        let tallest = if is_narrow { 30.0 } else { 38.0 };
+        let tallest = if is_narrow { 30.0 } else { 40.0 };
         let chip_height =
             if span > 1 { (height - 24.0).clamp(18.0, 30.0) } else { (height * 0.6).clamp(height.min(18.0), tallest) };
 
-        Grid {
-            rows,
-            columns: Vec::new(),
-            span,
-            title_width,
-            overflow: None,
-            chip_height,
-            font_size: 12.0,
-            is_wrapped: false,
-        }
+        Grid { rows, columns: Vec::new(), span, title_width, overflow: None, chip_height, is_wrapped: false }
     }
 
     fn with_columns(mut self, outcome: &Outcome<'_>, area: Area, is_narrow: bool) -> Grid {
@@ -145,31 +135,25 @@ impl Grid {
         let gap = if is_narrow { 1.5 } else { 5.0 };
         let longest = (room.width / total as f32 - gap - 0.1).max(if is_narrow { 96.0 } else { 190.0 });
         let shortest: f32 = if self.span > 1 { 44.0 } else { 34.0 };
-        let width = |key: usize, size: f32, has_sign: bool| {
-            let key = outcome.keys[key].key.shown();
-            let text =
-                if has_sign { marks::key_chip_width(&key, size) } else { font::width(&key, size, Face::Bold) + 4.1 };
+        let height = self.chip_height;
+        let width = |key: usize, has_sign: bool| {
+            let mut lettering = Lettering::default();
+            lettering.include(&outcome.keys[key].key.shown(), "");
+            let text = if has_sign { lettering.roomy_width(height) + 6.0 } else { lettering.tight_width(height) + 1.1 };
             text.clamp(shortest, longest) + gap
         };
 
-        // Give every key a named column if possible, in the largest font that fits.
-        let styles =
-            [(17.0, true), (15.0, true), (14.0, true), (13.0, true), (12.0, true), (13.0, false), (12.0, false)];
-        for (size, has_sign) in
-            styles.into_iter().filter(|(size, _)| total <= COLUMNS_MAX && *size <= 12f32.max(self.chip_height * 0.5))
-        {
-            let widths: Vec<(usize, f32)> = (0..total).map(|key| (key, width(key, size, has_sign))).collect();
-            let widest = widths.iter().map(|(_, width)| *width).fold(0.0, f32::max);
-            let needed = if size > 13.0 { widest * total as f32 } else { widths.iter().map(|(_, width)| width).sum() };
-            if needed <= room.width {
-                self.font_size = size;
+        // Give every key a named column if possible, with its glyph if that fits too.
+        for has_sign in [true, false].into_iter().filter(|_| total <= COLUMNS_MAX) {
+            let widths: Vec<(usize, f32)> = (0..total).map(|key| (key, width(key, has_sign))).collect();
+            if widths.iter().map(|(_, width)| width).sum::<f32>() <= room.width {
                 return self.spread(&widths, room, gap);
             }
         }
 
         // The arrow of a key that has moved needs a column to itself.
         if outcome.map.may_wrap && outcome.moved == 0 && self.span == 1 && total <= WRAPPED_MAX {
-            let widest = (0..total).map(|key| width(key, 12.0, false)).fold(0.0, f32::max);
+            let widest = (0..total).map(|key| width(key, false)).fold(0.0, f32::max);
             if let Some(columns) = self.wrapped(outcome, room, widest + WRAPPED_GAP) {
                 self.columns = columns;
                 self.chip_height = LINE - WRAPPED_GAP;
@@ -180,7 +164,7 @@ impl Grid {
 
         // Not every key can be named. The others keep a slim column if that leaves room for enough names.
         // A comparison draws most keys twice, which is too dense for that.
-        let sized = |key: usize| (key, width(key, 12.0, false) + if is_narrow { 3.0 } else { 6.0 });
+        let sized = |key: usize| (key, width(key, false) + if is_narrow { 3.0 } else { 6.0 });
         let slim = if is_narrow || outcome.change == Change::Comparison || self.span > 1 || total > COLUMNS_MAX {
             None
         } else {

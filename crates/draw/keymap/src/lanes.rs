@@ -1,8 +1,10 @@
 //! Draws the partitions as lanes, with the count of their keys.
 
 use messages::{grouped, tr, trn};
+use parts::{lane, tag};
+use picture::Font;
 use picture::font::{self, Face};
-use picture::{Area, Dash, Item, Part, Picture, Shade, Text, Tone, marks, point, text};
+use picture::{Area, Dash, Item, Part, Picture, Tone, point, text};
 
 use crate::grid::{DOTS_MAX, Grid, Row};
 use crate::outcome::{Change, Outcome};
@@ -90,10 +92,10 @@ fn has_hidden_records(outcome: &Outcome<'_>) -> bool {
     outcome.keys.iter().any(|placed| placed.key.records.len() > DOTS_MAX)
 }
 
-/// Draws the number of a partition's records as a third line of its title, if the row has room for that.
+/// Draws the number of a partition's records below its tag, if the row has room for that.
 fn record_count(outcome: &Outcome<'_>, grid: &Grid, row: &Row, records: u64) -> Option<Item> {
-    let at = point(row.area.x + 14.0, row.area.center().y + 25.0);
-    let words = text(at, trn!(records, "{records} record", "{records} records")).size(12.0).dim();
+    let at = point(row.area.x + grid.title_width - 6.0, row.area.center().y + 22.0);
+    let words = text(at, trn!(records, "{records} record", "{records} records")).size(12.0).dim().end();
     let title = Area { width: grid.title_width, ..row.area };
     let fits = grid.title_width >= 100.0 && title.holds(words.bounds());
     fits.then(|| Item::new(format!("records:{}", id(outcome, row))).with(words))
@@ -124,21 +126,22 @@ fn titles(outcome: &Outcome<'_>, row: &Row, kind: Kind) -> [String; 2] {
 
 fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize, name: Option<String>) -> Item {
     // The kind of row determines its background, its color and the note under its title.
-    let outline = || Part::rect(row.area, 10.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
-    let tinted = |tone: Tone| marks::lane(row.area).fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0);
     let counted = key_count(keys);
-    let (body, tone, notes) = match kind {
-        Kind::Plain => (marks::lane(row.area), Tone::Ink, vec![counted]),
-        Kind::New => {
-            (tinted(Tone::Accent), Tone::Accent, vec![format!("{} · {counted}", tr!("New" as "partition")), counted])
-        }
-        Kind::Undecided => (tinted(Tone::Warn), Tone::Warn, vec![counted]),
-        Kind::Gone => (outline(), Tone::Faint, vec![tr!("Does not exist").to_owned()]),
-        Kind::Reserved => (outline(), Tone::Faint, vec![tr!("Not added yet").to_owned()]),
+    let (state, tag, notes) = match kind {
+        Kind::Plain => (lane::State::Plain, tag::State::Plain, vec![counted]),
+        Kind::New => (
+            lane::State::Selected,
+            tag::State::Moved,
+            vec![format!("{} · {counted}", tr!("New" as "partition")), counted],
+        ),
+        Kind::Undecided => (lane::State::Follower, tag::State::Unowned, vec![counted]),
+        Kind::Gone => (lane::State::Offline, tag::State::Unowned, vec![tr!("Does not exist").to_owned()]),
+        Kind::Reserved => (lane::State::Offline, tag::State::Unowned, vec![tr!("Not added yet").to_owned()]),
     };
 
     // The overlay's name for the partition replaces the long title, but not the screen reader's label.
     let mut titles = titles(outcome, row, kind);
+    let is_named = name.is_some();
     let label = tr!("{label}: {value}", label = titles[0], value = notes[0]);
     if kind != Kind::Undecided
         && let Some(name) = name
@@ -151,7 +154,10 @@ fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize, 
     }
 
     // Captions can point at the lane by the name of any of its partitions.
-    let mut item = Item::new(id(outcome, row)).with(body).with_all(words(grid, row.area, &titles, &notes, tone));
+    let (head, track) = row.area.split_left(grid.title_width - 2.0, 0.0);
+    let names = &titles[usize::from(kind != Kind::Undecided && !is_named)..];
+    let item = Item::new(id(outcome, row)).with(Part::rect(row.area, 10.0)).with(lane::track(track, state));
+    let mut item = item.with_all(heading(head, names, &notes, tag));
     let is_added = matches!(kind, Kind::New | Kind::Reserved);
     for partition in row.partitions.clone() {
         item = item.named(outcome.map.partition_id(partition), if is_added { Tone::Accent } else { Tone::Ink });
@@ -165,24 +171,21 @@ fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize, 
     item.label(label)
 }
 
-/// The title and the note under it. In a low row the note is beside the title, or left out.
-fn words(grid: &Grid, area: Area, titles: &[String], notes: &[String], tone: Tone) -> [Text; 2] {
-    let is_wide = grid.title_width >= 100.0;
-    let is_tall = area.height >= 38.0 && grid.title_width >= 60.0;
-    let indent = if is_wide { 14.0 } else { 5.0 };
-    let room = grid.title_width - indent - 1.0;
-    let size = if is_wide && is_tall { 14.0 } else { 13.0 };
-    let at = point(area.x + indent, area.center().y);
-    let title = font::first_that_fits(titles, size, Face::Bold, room);
-    let title = text(at.offset(0.0, if is_tall { -9.0 } else { 0.0 }), title).size(size).bold().tone(tone);
-    let (note_at, room) = if is_tall {
-        (at.offset(0.0, 9.0), room)
-    } else {
-        let room_beside = if grid.title_width > 120.0 { room - title.width() - 2.0 } else { 0.0 };
-        (at.offset(title.width() + 2.0, 0.0), room_beside)
-    };
-    let note = notes.iter().find(|note| font::width(note, 12.0, Face::Sans) <= room).map_or("", String::as_str);
-    [title, text(note_at, note).size(12.0).tone(if tone == Tone::Ink { Tone::Dim } else { tone })]
+/// A row's tag at the right end of an area. The note stands before it, or else below it.
+fn heading(area: Area, names: &[String], notes: &[String], state: tag::State) -> Vec<Part> {
+    let room = area.width - 3.0;
+    let height = if area.height >= 34.0 && room >= 60.0 { tag::HEIGHT } else { area.height.min(tag::LOW) };
+    let name = names.iter().find(|name| tag::width(name, height) <= room).unwrap_or(&names[names.len() - 1]);
+    let width = tag::width(name, height).min(room);
+    let mut place = Area::new(area.x + room - width, area.center().y - height / 2.0, width, height);
+
+    let mut note = Font::SMALL.whole(place.at(0.0, 0.5).offset(-5.0, 0.0), notes, room - width - 5.0);
+    if note.is_none() && area.height >= height + 15.0 {
+        note = Font::SMALL.whole(place.at(1.0, 1.0), notes, room);
+        place.y -= if note.is_some() { 7.5 } else { 0.0 };
+    }
+    let tone = if state == tag::State::Moved { Tone::Accent } else { Tone::Dim };
+    tag::parts(place, name, state).into_iter().chain(note.map(|note| note.end().tone(tone).into())).collect()
 }
 
 /// The keys without a column: those that stayed in gray, then those that moved in color.

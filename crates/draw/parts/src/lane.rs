@@ -39,10 +39,11 @@ pub fn track(area: Area, state: State) -> Part {
     }
 }
 
-/// A dot in each free place, which shows that the log grows to the right.
-/// The first `taken` of those places hold something else.
-pub fn dots(row: &Row, taken: usize) -> impl Iterator<Item = Part> {
-    let free = row.cells.iter().filter(|(cell, _)| *cell == Cell::Free).skip(taken);
+/// A dot in each place from the offset `end` on, which shows that the log grows to the right. The first `taken` of
+/// those places hold something else.
+pub fn dots(row: &Row, end: u64, taken: usize) -> impl Iterator<Item = Part> {
+    let is_free = move |cell: &Cell| *cell == Cell::Free || matches!(cell, Cell::Offset(offset) if *offset >= end);
+    let free = row.cells.iter().filter(move |(cell, _)| is_free(cell)).skip(taken);
     free.map(|(_, place)| Part::circle(place.center(), if place.height < 40.0 { 1.5 } else { 2.5 }).fill(Tone::Wire))
 }
 

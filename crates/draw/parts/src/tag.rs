@@ -59,6 +59,14 @@ pub fn short_name(number: u32) -> String {
 
 /// Draws a tag. A leader's crown stands above it, unless it is low.
 pub fn parts(area: Area, name: &str, state: State) -> Vec<Part> {
+    let has_crown = state == State::Leader && area.height >= HEIGHT;
+    let top = area.at(0.5, 0.0).offset(-area.height * 0.1, -7.0);
+    let crown = has_crown.then(|| Part::icon(Icon::Leader, top, 13.0, Tone::Ink));
+    post(area, name, state).into_iter().chain(crown).collect()
+}
+
+/// The same without a crown.
+pub fn post(area: Area, name: &str, state: State) -> [Part; 2] {
     let post = Part::outline(area, Outline::Signpost);
     let (post, ink) = match state {
         State::Plain => (post.fill(Tone::Panel).stroke(Tone::Ink, 1.5), Tone::Ink),
@@ -71,9 +79,5 @@ pub fn parts(area: Area, name: &str, state: State) -> Vec<Part> {
     };
     let middle = area.center().offset(-area.height * 0.1, 0.0);
     let name = font(area.height).fit(middle, &[name], area.width - area.height * 0.4);
-    let mut parts = vec![post, name.middle().tone(ink).into()];
-    if state == State::Leader && area.height >= HEIGHT {
-        parts.push(Part::icon(Icon::Leader, middle.offset(0.0, -area.height / 2.0 - 7.0), 13.0, Tone::Ink));
-    }
-    parts
+    [post, name.middle().tone(ink).into()]
 }

@@ -86,6 +86,11 @@ impl<'a> Plan<'a> {
         self.topic(lane.topic).map_or(lane.area, |topic| topic.bands)
     }
 
+    /// The frame around a lane.
+    pub fn frame(&self, lane: &PlacedLane<'_>) -> Area {
+        self.topic(lane.topic).map_or(lane.area, |topic| topic.frame)
+    }
+
     /// The size of a record.
     pub fn tile(&self) -> Size {
         self.style.tile

@@ -39,6 +39,9 @@ pub struct World {
     pub low_footer: f32,
     /// Whether lanes and clients are folded to keep the footer.
     pub needs_footer: bool,
+    /// Its topics stand for the brokers that have replicas of one partition. Only the first has offsets, and the titles
+    /// leave the column of the tags to the wires between them.
+    pub is_replicated: bool,
 }
 
 impl World {
@@ -142,6 +145,7 @@ pub struct Topic {
     /// For the right end of its title's line, the most important first.
     pub controls: Vec<Control>,
     pub badge: Option<(Item, Status)>,
+    pub wait: Option<Wait>,
     pub lanes: Vec<Lane>,
 }
 
@@ -160,6 +164,10 @@ pub struct Lane {
     /// The first offset that has not been deleted.
     pub start: u64,
     pub record_count: u64,
+    /// How many of the last offsets of `content` only other replicas have.
+    pub behind: u64,
+    /// The height below it that the view draws in itself.
+    pub foot: f32,
     /// Whether it has a bookmark at any time.
     pub is_read: bool,
     /// Whether the view writes into the free places, which then have no dots.
@@ -173,6 +181,54 @@ pub struct Lane {
     pub limits: Vec<Limit>,
     /// The most important first.
     pub brackets: Vec<Bracket>,
+}
+
+impl Topic {
+    pub fn new(item: Item, name: &str, frame: Option<Frame>) -> Topic {
+        Topic {
+            item,
+            name: name.to_owned(),
+            frame,
+            is_bare: false,
+            has_bands: false,
+            controls: Vec::new(),
+            badge: None,
+            wait: None,
+            lanes: Vec::new(),
+        }
+    }
+}
+
+impl Lane {
+    /// A lane that only reserves its room.
+    pub fn new(item: Item, key: LaneKey, name: &str, rank: Rank, content: row::Content) -> Lane {
+        Lane {
+            item,
+            key,
+            name: name.to_owned(),
+            rank,
+            state: None,
+            exists: false,
+            tag: None,
+            content,
+            start: 0,
+            record_count: 0,
+            behind: 0,
+            foot: 0.0,
+            is_read: false,
+            has_note: false,
+            awaited: None,
+            headings: Vec::new(),
+            marks: Vec::new(),
+            limits: Vec::new(),
+            brackets: Vec::new(),
+        }
+    }
+
+    /// The offset that its next record will have.
+    pub fn end(&self) -> u64 {
+        self.content.end - self.behind
+    }
 }
 
 /// A bookmark at an offset.

@@ -1,8 +1,8 @@
 //! The `cluster` view: what is on every broker, and what survives a failure?
 //!
-//! Racks hold brokers, and brokers hold a tile for each replica. The crown moves to a partition's leader, and a tab
-//! under a broker marks the active controller or a coordinator. Producers sit above and consumers below, in their
-//! `client.rack` if all have one. As room runs out, partitions lose their rows, tiles lose their details and then their
+//! Racks hold brokers, and brokers hold a tag and a lane for each replica. The leader's tag travels in an election, and a
+//! tab under a broker marks the active controller or a coordinator. Producers stand above and consumers below, in their
+//! `client.rack` if all have one. As room runs out, partitions lose their rows, tags lose their lanes and then their
 //! names, and finally counts replace them.
 //!
 //! The focus may name a topic or one of its partitions, which hides the other topics. The selected item gets a ring
@@ -10,9 +10,9 @@
 //! have the picture's [`viewkit::layout::Attention`] are aggregated last.
 //!
 //! Layers: `offsets` (log end offsets, keys and record counts), `producers` (always shown in a run without consumers),
-//! `coordinators` (the controller, transaction and share coordinators, and group badges), and `rates` (of local
+//! `coordinators` (the controller, and the transaction and share coordinators), and `rates` (of local
 //! fetches, and the cross-rack totals). Where `rates` is named, the headline is about fetch traffic and latency
-//! too. `groups` (a box around the members of each group) is drawn only where it is named, or with "Details".
+//! too. `groups` (a box around the members of each group) is drawn only where it is named, or with `coordinators`.
 //!
 //! The label `zone:N` puts broker N, if it has no `broker.rack`, in a zone that Kafka does not know of.
 //!
@@ -28,6 +28,7 @@ mod footer;
 mod grid;
 mod groups;
 mod layout;
+mod logs;
 mod model;
 mod routes;
 mod rows;
@@ -52,7 +53,6 @@ use traffic::Traffic;
 pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
 
 pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates", "groups"];
-pub const SPARE_LAYERS: &[&str] = &["producers", "groups", "coordinators"];
 
 pub const DEFINITION: Definition = Definition {
     keeps: beats::keeps,
@@ -92,10 +92,11 @@ fn body(input: &Input<'_>) -> Picture {
     tiles::draw(&mut picture, &model, &layout);
     rows::draw(&mut picture, &model, &layout);
     groups::draw(&mut picture, &model, &layout);
-    let wires = wires::draw(&mut picture, &model, &layout, &traffic);
+    let avatars = clients::draw(&mut picture, &model, &layout, &traffic);
+    let wires = wires::draw(&mut picture, &model, &layout, &traffic, &avatars);
     coordinators::draw(&mut picture, &model, &layout, &wires);
-    clients::draw(&mut picture, &model, &layout, &traffic);
     footer::draw(&mut picture, &model, &layout, &traffic);
+    // A client draws its own ring.
     input.subject.selection.iter().for_each(|id| ring(&mut picture, id));
     summary::describe(&mut picture, &model, &traffic);
     picture

@@ -1,6 +1,7 @@
 //! The views of what brokers hold.
 
 mod buttons;
+mod clients;
 pub mod cluster;
 mod folding;
 pub mod replication;

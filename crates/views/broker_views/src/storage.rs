@@ -53,7 +53,6 @@ pub use query::parse_query;
 use toolbar::Toolbar;
 
 pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];
-pub const SPARE_LAYERS: &[&str] = &["indexes", "zones"];
 
 /// The maximum number of partitions drawn. A count is shown for the rest.
 const PARTITIONS_MAX: usize = 6;
@@ -103,7 +102,7 @@ fn stack(model: &Model<'_>, others: &[Replica<'_>], room: Area) -> Stack {
     let extent = |model: &Model<'_>| match model.query {
         Query::Files => folder::extent(model, room.width),
         Query::Lookup(..) => lookup::HEIGHT,
-        Query::Retention => retention::extent(model),
+        Query::Retention => retention::extent(model, room.width),
         Query::Compaction => compaction::extent(model, room.width),
     };
 

@@ -81,39 +81,15 @@ fn describe_topic(model: &Model<'_>, topic: &Topic<'_>) -> world::Topic {
     let item = Item::new(&id).named(&id, Tone::Ink);
     let item = if is_visible { item.label(label) } else { item };
     let badge = losses(model, topic).or_else(|| duplicates(model, topic.name)).or_else(|| split_key(model, topic.name));
-    world::Topic {
-        item,
-        name: topic.name.to_owned(),
-        frame: is_visible.then_some(frame),
-        is_bare: false,
-        has_bands: false,
-        controls: Vec::new(),
-        badge,
-        lanes: Vec::new(),
-    }
+    world::Topic { badge, ..world::Topic::new(item, topic.name, is_visible.then_some(frame)) }
 }
 
 /// What even a lane that is not drawn needs, for the note that stands for it.
 fn outline(topic: usize, log: &Log<'_>, rank: Rank) -> Lane {
-    Lane {
-        item: Item::new(log.id()).named(log.id(), Tone::Ink),
-        key: (topic, log.number),
-        name: log.name.clone(),
-        rank,
-        state: None,
-        exists: log.state.is_some(),
-        tag: None,
-        content: row::Content { end: log.end, final_end: log.final_end, ..row::Content::default() },
-        start: log.start,
-        record_count: log.record_count,
-        is_read: false,
-        has_note: false,
-        awaited: None,
-        headings: Vec::new(),
-        marks: Vec::new(),
-        limits: Vec::new(),
-        brackets: Vec::new(),
-    }
+    let item = Item::new(log.id()).named(log.id(), Tone::Ink);
+    let content = row::Content { end: log.end, final_end: log.final_end, ..row::Content::default() };
+    let lane = Lane::new(item, (topic, log.number), &log.name, rank, content);
+    Lane { exists: log.state.is_some(), start: log.start, record_count: log.record_count, ..lane }
 }
 
 /// Whether a partition is selected, or its leader is.

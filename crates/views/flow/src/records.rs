@@ -2,7 +2,6 @@
 
 use audit::Harm;
 use engine::event::Record;
-use engine::event::internal::InternalRecord;
 use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
 use messages::tr;
@@ -10,6 +9,7 @@ use parts::Status;
 use parts::record::{Lettering, Record as Tile, State};
 use picture::marks::KeyStyle;
 use picture::{Action, Icon, Item, ItemId, RecordPlace, Tone, ViewChange};
+use viewkit::logs::is_placeholder;
 use viewkit::logs::{self, Log, RecordIds, Topic};
 use viewkit::split_keys::{Cause, SplitKey};
 use viewkit::{events, harm, path};
@@ -86,39 +86,14 @@ pub fn tiles(model: &Model<'_>, topics: &[world::Topic]) -> Tiles {
     }
 }
 
-/// Whether a record only stands for one that a log holds at the start, so that it has no content to show.
-pub fn is_placeholder(record: &Record) -> bool {
-    record.producer.is_empty() && logs::key_of(record) == Some("")
-}
-
-/// A record as it looks anywhere: its key, and its value if the author has given it one.
+/// A record as it looks in this picture. One with the followed key shows its number.
 pub fn tile(model: &Model<'_>, record: &Record) -> Tile {
-    if is_placeholder(record) {
-        return Tile::new("", KeyStyle::KEYLESS);
-    }
-    let key = logs::key_of(record);
-    if let Some((followed, number)) = model.followed.as_ref().and_then(|it| Some((it, it.number(record)?))) {
-        return Tile { key: followed::wordings(record, number), ..Tile::new("", followed::style(followed, model.run)) };
-    }
-    match record.internal.as_deref() {
-        Some(InternalRecord::Offset(commit)) => {
-            let offset = commit.offset;
-            let value = vec![tr!("{partition} at {offset}", partition = commit.partition), offset.to_string()];
-            return Tile { value, ..Tile::new(&*commit.group, KeyStyle::KEYLESS) };
+    match model.followed.as_ref().and_then(|it| Some((it, it.number(record)?))) {
+        Some((followed, number)) if !is_placeholder(record) => {
+            Tile { key: followed::wordings(record, number), ..Tile::new("", followed::style(followed, model.run)) }
         }
-        Some(_) => return Tile::new(tr!("group state"), KeyStyle::KEYLESS),
-        None => {}
+        _ => logs::tile(model.run, record),
     }
-    let is_tombstone = key.is_some() && record.value.is_none() && record.value_size == 0;
-    let value = if is_tombstone { tr!("tombstone") } else { logs::value_of(record) };
-    let style = model.run.keys.of(key);
-
-    // In a run without any key, only the values tell the records apart.
-    if key.is_none() && model.run.keys.is_empty() && !value.is_empty() {
-        return Tile::new(value, style);
-    }
-    let value = Vec::from_iter((logs::has_own_value(record) && key != Some(value)).then(|| value.to_owned()));
-    Tile { value, prefers_value: model.run.keys.is_single(), ..Tile::new(logs::key_label(key), style) }
 }
 
 /// The keys that are in several partitions, unless those were set by hand.

@@ -32,6 +32,7 @@ mod compared;
 mod coordinator;
 mod heartbeats;
 mod history;
+mod lanes;
 mod load;
 mod lookup;
 mod members;

@@ -3,6 +3,7 @@
 mod controls;
 mod lane;
 mod overflow;
+mod tiles;
 
 use analysis::topics::StoredLog;
 use engine::event::{Record, TopicPartition};
@@ -15,8 +16,9 @@ pub use analysis::bundles::Bundle;
 pub use analysis::topics::{focused_topic, key_label};
 pub use controls::{place_right, switcher};
 pub(crate) use lane::CHIP_PARTS;
-pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
+pub use lane::{Cells, Lane, key_width, record_chip};
 pub use overflow::Overflow;
+pub use tiles::{RecordIds, is_placeholder, tile};
 
 use crate::{Find, Input, Press, Run, click, offer_entry};
 

@@ -168,14 +168,15 @@ impl View {
             | View::Pipeline
             | View::Consumer
             | View::Group
-            | View::Timeline => &[],
+            | View::Timeline
+            | View::Replication
+            | View::Cluster
+            | View::Storage => &[],
             View::Producer => producer::SPARE_LAYERS,
 
             View::Sequence => sequence::SPARE_LAYERS,
-            View::Replication => replication::SPARE_LAYERS,
-            View::Storage => storage::SPARE_LAYERS,
+
             View::Buffer => buffer::SPARE_LAYERS,
-            View::Cluster => cluster::SPARE_LAYERS,
 
             View::Sizing => sizing::SPARE_LAYERS,
         }

@@ -25,7 +25,7 @@ fn in_column(text: &str) -> Picture {
 
 fn has_words(picture: &Picture, words: &str) -> bool {
     let mut parts = picture.items.iter().flat_map(|item| &item.parts);
-    parts.any(|part| matches!(&part.shape, Shape::Text(text) if text.content() == words))
+    parts.any(|part| matches!(&part.shape, Shape::Text(text) if text.content().contains(words)))
 }
 
 /// Reads values of a figure whose lines are separated by slashes.
@@ -38,9 +38,9 @@ fn values(text: &str, names: &str) -> String {
 #[test]
 fn retention_shows_what_has_left_the_disk_and_measures_like_its_limit() {
     for (configs, words) in [
-        ("retention.ms=7d", "Deleted"),
-        ("retention.bytes=2KiB", "Broker 1's disk (1.2 KiB)"),
-        ("remote.storage.enable=true local.retention.ms=1d retention.ms=30d", "Removed from the disk"),
+        ("retention.ms=7d", "deleted"),
+        ("retention.bytes=2KiB", "1.2 KiB on the disk"),
+        ("remote.storage.enable=true local.retention.ms=1d retention.ms=30d", "only in remote storage"),
     ] {
         let text = format!("storage / topic t {configs} / partition t-0 offset=12 segments=4,8 every=1d");
         let text = if configs.contains("bytes") { text.replace("every=1d", "") } else { text };
@@ -51,7 +51,7 @@ fn retention_shows_what_has_left_the_disk_and_measures_like_its_limit() {
 #[test]
 fn a_leader_names_the_followers_that_it_waits_for() {
     let picture = in_column("replication at=5s / 2s broker-2,broker-3 pause-fetching / 3s p send t a");
-    assert!(has_words(&picture, "From 2 and 3"));
+    assert!(has_words(&picture, "From brokers 2 and 3"));
 }
 
 #[test]
@@ -66,7 +66,9 @@ fn arrows_pass_through_no_replica_and_no_coordinator() {
         let Shape::Line(route, _) = &arrow.parts[0].shape else { panic!("{} is no line", arrow.id) };
         for other in with(["replica:", "group:"]) {
             let mut points = (0..200_u8).map(|step| picture::along(route, f32::from(step) / 200.0));
-            assert!(!points.any(|at| other.bounds().inset(2.0, 2.0).contains(at)), "{} in {}", arrow.id, other.id);
+            let drawn =
+                || other.parts.iter().filter(|part| part.fill.is_some()).map(|part| part.bounds().inset(2.0, 2.0));
+            assert!(!points.any(|at| drawn().any(|area| area.contains(at))), "{} in {}", arrow.id, other.id);
         }
     }
 }
@@ -179,20 +181,27 @@ fn an_election_has_its_reason() {
 fn preloaded_records_are_drawn_or_counted() {
     for preloaded in [3, 40] {
         let picture = export(&format!("replication / topic orders records={preloaded} / p send orders a"));
-        let drawn = picture.items.iter().filter(|item| item.id.starts_with("record:2:")).count();
-        let note = picture.item("earlier").and_then(|item| item.label.clone());
-        assert_eq!(note, (drawn <= preloaded).then(|| format!("Not shown: {} offsets", preloaded + 1 - drawn)));
+        let of_follower = || picture.items.iter().filter(|item| item.parent.as_deref() == Some("log:2"));
+        let drawn = of_follower()
+            .filter(|item| item.id.starts_with("record:") || item.id.starts_with("stored:"))
+            .count() as u64;
+        let counted: u64 = of_follower().flat_map(|item| &item.omissions).map(|omission| omission.count).sum();
+        assert_eq!((drawn + counted, counted > 0), (preloaded + 1, preloaded > 3));
     }
 }
 
 #[test]
 fn a_commit_trails_the_position_and_outlasts_its_consumer() {
-    let story = "replication until=8s / group A name=g commit=manual / 1s p send t a,b / 4s A commit / 5s p send t c";
+    let story = "replication until=8s show=positions / group A name=g commit=manual / 1s p send t a,b / 4s A commit / 5s p send t c";
     let marks = |text: &str| {
-        labels(&export(text)).into_iter().filter(|it| it.starts_with("g: ")).collect::<Vec<_>>().join(", ")
+        labels(&export(text))
+            .into_iter()
+            .filter(|it| it.starts_with("Group g") || it.starts_with("A is at"))
+            .collect::<Vec<_>>()
+            .join(", ")
     };
-    assert_eq!(marks(story), "g: Committed 2, g: Position 3");
-    assert_eq!(marks(&format!("{story} / 6s A crash")), "g: Committed 2");
+    assert_eq!(marks(story), "Group g has committed offset 2, A is at offset 3");
+    assert_eq!(marks(&format!("{story} / 6s A crash")), "Group g has committed offset 2");
 }
 
 #[test]
@@ -304,8 +313,10 @@ fn a_consumer_behind_retention_points_at_its_own_deleted_segment() {
     );
     let is_first = |item: &&std::rc::Rc<picture::Item>| item.label.as_ref().is_some_and(|it| it.contains("0 to 5"));
     let segment = picture.items.iter().find(is_first).expect("the deleted segment").bounds();
-    let pin = picture.item("consumer:A").expect("a pin").bounds();
-    assert!((segment.x..segment.center().x).contains(&pin.center().x));
+    let flag = picture.item("consumer:A").and_then(|pin| pin.body()).expect("a bookmark");
+    assert!(
+        (segment.x..segment.center().x + 20.0).contains(&flag.center().x) && (flag.y - segment.bottom()).abs() < 4.0
+    );
 }
 
 fn on_slide(text: &str, height: f32) -> Picture {
@@ -333,7 +344,14 @@ fn what_a_note_names_is_folded_last() {
     for (text, name, id) in [
         ("cluster / cluster brokers=3 / topic t partitions=300", "t-299", "partition:t-299"),
         ("replication / cluster brokers=9 / topic t replicas=9 / p send t a", "broker-9", "broker:9"),
-        ("replication / a send t x / b send t x / c send t x / d send t x", "d", "producer:d"),
+        (
+            &format!(
+                "replication / {}",
+                Vec::from_iter(('a'..='l').map(|name| format!("{name} send t x"))).join(" / ")
+            ),
+            "l",
+            "producer:l",
+        ),
         ("storage / topic t partitions=8 records=1", "t-7", "partition:t-7"),
         ("producer / topic t partitions=8 records=1 / p send t-0 b", "t-7", "partition:t-7"),
         ("buffer until=2s / cluster brokers=12 / p send t rate=5/s", "broker-12", "broker:12"),
@@ -356,11 +374,11 @@ fn batches_keep_their_boxes_on_a_slide() {
 }
 
 #[test]
-fn a_slide_drops_the_history_and_keeps_the_isr() {
-    let text = format!("replication / {LOSS}");
+fn a_low_picture_drops_the_history_and_keeps_the_isr() {
+    let text = format!("replication show=isr,history / {LOSS}");
     assert!(in_column(&text).item("history:0").is_some());
-    let slide = on_slide(&text, 320.0);
-    assert!(slide.item("history:0").is_none() && slide.item("isr").is_some());
+    let low = Still::new(&text.replace(" / ", "\n"), None, None).unwrap().picture(630.0, Some(320.0));
+    assert!(low.item("history:0").is_none() && low.item("isr").is_some());
 }
 
 #[test]

@@ -96,12 +96,11 @@ fn a_crown_travels_to_the_new_leader_while_the_brokers_hold_still() {
     let frames = frames(&mut player, LAPTOP);
     let (first, last) = (&frames[0], &frames[frames.len() - 1]);
     let (from, to) = (area(first, "replica:orders-1@4"), area(first, "replica:orders-1@5"));
-    // A ring widens the new leader's outline.
-    assert_eq!(area(first, "partition:orders-1").x, from.x);
-    assert!((area(last, "partition:orders-1").center().x - to.center().x).abs() < 0.01);
+    assert!(from.contains(area(first, "partition:orders-1").center()));
+    assert!(to.holds(last.item("partition:orders-1").and_then(|tag| tag.body()).unwrap()));
     assert!(frames.iter().any(|frame| (from.right()..to.x - 10.0).contains(&area(frame, "partition:orders-1").x)));
     assert!(frames.iter().all(|frame| area(frame, "broker:5") == area(first, "broker:5")));
-    assert_eq!(words(last, "replica:orders-1@4"), "P1 | replica offline");
+    assert_eq!(words(last, "replica:orders-1@4"), "P1");
     let offline = last.item("replica:orders-1@4").expect("the replica is drawn");
     assert_eq!(offline.label.as_deref(), Some("orders-1: replica, offline, log end offset 3"));
     assert_eq!(["brokers.down", "leaders.5", "under_replicated"].map(|name| value(&player, name)), ["1", "1", "2"]);
@@ -214,11 +213,14 @@ fn a_click_selects_what_the_inspector_knows() {
         "group:billing",
     ] {
         let picture = legible(&mut player, LAPTOP);
-        let click = picture.hit(area(&picture, id).at(0.5, 0.1)).and_then(|item| item.click.clone()).unwrap();
+        let click = picture
+            .hit(picture.item(id).and_then(|item| item.body()).unwrap().at(0.5, 0.1))
+            .and_then(|item| item.click.clone())
+            .unwrap();
         assert_eq!(click, Action::View(ViewChange::Select(id.to_owned())));
         player.perform(&click).unwrap();
         player.tick(2_000_000);
-        assert!(area(&legible(&mut player, LAPTOP), &format!("selected:{id}")).holds(area(&picture, id)));
+        assert!(area(&legible(&mut player, LAPTOP), &format!("selected:{id}")).holds(outlined(&picture, id)));
     }
 }
 
@@ -230,7 +232,7 @@ fn what_is_selected_is_not_aggregated() {
         player.set_subject(Subject { selection: Some(id.to_owned()), ..Subject::default() });
         for size in sizes() {
             let picture = legible(&mut player, size);
-            assert!(area(&picture, &format!("selected:{id}")).holds(area(&picture, id)));
+            assert!(area(&picture, &format!("selected:{id}")).holds(outlined(&picture, id)));
         }
     }
 }
@@ -303,4 +305,10 @@ fn no_key_moment_names_a_leader_in_the_rack_that_failed() {
     player.seek(engine::Time::from_millis(16_000));
     let labels: Vec<String> = player.key_moments().into_iter().map(|moment| moment.label).collect();
     assert!(labels.iter().filter(|label| label.contains(" leads ")).eq(["Broker 5 leads trips-1"]), "{labels:?}");
+}
+
+/// What the ring of a selection surrounds: a client's avatar, and the first shape of anything else.
+fn outlined(picture: &Picture, id: &str) -> picture::Area {
+    let is_client = id.starts_with("producer:") || id.starts_with("consumer:");
+    picture.item(id).expect(id).parts[usize::from(is_client)].bounds()
 }

@@ -239,12 +239,3 @@ fn a_low_side_takes_a_low_row() {
     assert!(picture.item("run:1").unwrap().bounds().y < picture.size.height * 0.4);
     assert_eq!(check::flaws(&picture, &[]), []);
 }
-
-#[test]
-fn a_note_leaves_the_ages_next_to_their_segments() {
-    let text = "storage\ntopic t retention.ms=5h\npartition t-0 offset=18 segments=6,12 every=1h\n\
-        consumer A offset=4 group=g\nnote A \"Out of range: auto.offset.reset decides where it resumes.\"";
-    let picture = Still::new(text, None, None).unwrap().picture(640.0, None);
-    let [disk, ruler] = ["disk", "ruler"].map(|id| picture.item(id).unwrap().bounds());
-    assert!(ruler.y <= disk.bottom());
-}

@@ -75,7 +75,7 @@ fn check_names_what_is_still_left_out() {
     assert_eq!(warnings("topic\ntopic t partitions=1 records=500\np send t a"), "");
     let fitting = "replication\np send t key-1..14";
     let picture = Still::new(fitting, None, None).unwrap().picture(640.0, None);
-    let drawn = picture.items.iter().filter(|item| item.id.starts_with("record:1:")).count();
+    let drawn = picture.items.iter().filter(|item| item.id.starts_with("record:") && item.id.ends_with("@1")).count();
     assert_eq!((drawn, warnings(fitting).as_str()), (14, ""));
 }
 

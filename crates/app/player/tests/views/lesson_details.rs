@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use picture::{Area, Item, Picture, Shape, Swatch, Tone};
+use picture::{Area, Item, Picture, Shape, Tone};
 use player::FORMATS;
 use views::View;
 
@@ -18,25 +18,30 @@ fn texts(item: &Item) -> Vec<String> {
     item.parts.iter().filter_map(|part| text(&part.shape)).collect()
 }
 
-fn explains(picture: &Picture, label: &str) -> Option<Swatch> {
-    picture.legend.iter().find(|entry| entry.label == label).map(|entry| entry.swatch)
-}
-
 #[test]
 fn a_record_on_one_broker_is_marked_as_the_only_copy() {
     for (slug, step, tone) in [("min-isr", "all-is-one", Tone::Bad), ("replication-factor", "no-leader", Tone::Dim)] {
         let picture = solved(slug, step);
-        let marked = picture.items.iter().filter(|item| texts(item).contains(&"Only one copy".to_owned()));
-        assert_eq!(Vec::from_iter(marked.map(|item| item.tone_as("key:order B"))), [Some(tone)], "{step}");
-        assert!(explains(&picture, "Only one copy").is_some());
+        assert_eq!(single_copies(&picture), [Some(tone.into())], "{step}");
     }
-    assert_eq!(explains(&solved("replication-factor", "enough-replicas"), "Only one copy"), None);
+    assert_eq!(single_copies(&solved("replication-factor", "enough-replicas")), []);
+}
+
+/// The colors of the badges of the records that only one broker has.
+fn single_copies(picture: &Picture) -> Vec<Option<picture::Color>> {
+    let marked =
+        picture.items.iter().filter(|item| item.label.as_ref().is_some_and(|it| it.ends_with(", Only one copy")));
+    marked.map(|record| record.parts[record.parts.len() - 2].fill).collect()
 }
 
 #[test]
-fn no_record_of_a_single_replica_has_the_color_of_replicated_records() {
+fn a_single_replica_says_that_it_has_the_only_copy() {
     let picture = look(&mut player_at(&scenario("log-not-queue-orders"), View::Replication, 3_000), LAPTOP);
-    assert_eq!(picture.tone_of("key:ada"), Some(Tone::Warn));
+    assert!(
+        crate::group::words(&picture)
+            .iter()
+            .any(|line| line.contains("Only one copy") || line.contains("No other replica"))
+    );
 }
 
 #[test]
@@ -65,9 +70,10 @@ fn a_transaction_log_on_one_broker_is_not_called_replicated() {
 }
 
 #[test]
-fn the_arrow_to_a_lost_record_starts_at_that_record_after_its_offset_is_taken() {
+fn a_lost_record_stays_in_sight_after_its_offset_is_taken() {
     let before_fix = drawn("leader-epochs", "harmless");
-    assert_eq!(texts(item(&before_fix, "loss")), ["order A", "Acknowledged before any follower had it"]);
+    let mut lost = before_fix.items.iter().filter(|item| item.tone_as("lost").is_some()).flat_map(|item| &item.label);
+    assert!(lost.any(|label| label.contains("order A") && label.contains("lost")));
 }
 
 #[test]

@@ -284,7 +284,7 @@ fn a_used_button_keeps_its_place() {
     let before = learner.rest().goal.unwrap().buttons.row;
     let after = learner.make("kill@broker:2").buttons.row;
     assert!(before.iter().zip(&after).all(|(old, new)| old.id == new.id));
-    assert!(after.iter().any(|button| button.id == "kill@broker:2" && !button.is_possible));
+    assert!(after.iter().any(|button| button.id == "kill@broker:2" && !button.is_possible), "{before:?} {after:?}");
 }
 
 #[test]

@@ -19,7 +19,7 @@ fn pauses_are_explained_in_the_picture() {
     assert!(says(&timeline, "Owner loads its state"));
     assert!(timeline.legend.iter().all(|entry| entry.swatch != picture::Swatch::Hatched));
     let history = drawn("eager-rebalance", "all-stop");
-    assert!(says(&history, "Without an owner") && history.legend.is_empty(), "{:?}", words(&history));
+    assert!(says(&history, "Who owns") && history.legend.is_empty(), "{:?}", words(&history));
 }
 
 #[test]

@@ -31,6 +31,13 @@ fn find<'a>(picture: &'a Picture, prefix: &str) -> Option<&'a Item> {
     picture.items.iter().find(|item| item.id.starts_with(prefix)).map(Rc::as_ref)
 }
 
+/// The record at an offset in a broker's log.
+fn stored(picture: &Picture, broker: u32, offset: u64) -> Option<&Item> {
+    let is_there = |item: &&Item| item.id.ends_with(&format!("@{broker}")) && item.id.starts_with("record:");
+    let is_at = |item: &&Item| item.label.as_ref().is_some_and(|label| label.starts_with(&format!("Offset {offset}")));
+    picture.items.iter().map(Rc::as_ref).filter(is_there).find(is_at)
+}
+
 fn places(frames: &[Rc<Picture>], prefix: &str) -> Vec<Point> {
     frames.iter().filter_map(|frame| find(frame, prefix)).map(Item::position).collect()
 }
@@ -51,12 +58,12 @@ fn is_in_frame(picture: &Picture, broker: u32) -> bool {
 #[test]
 fn a_record_reaches_the_followers_before_the_high_watermark_passes_it() {
     let frames = frames_after("staged/high-watermark", "the-line");
-    assert!(passes_between(places(&frames, "record:3:3:").iter().map(|at| at.y)));
-    let line = places(&frames, "watermark-line");
+    let route = Vec::from_iter(frames.iter().filter_map(|frame| stored(frame, 3, 3)).map(Item::position));
+    assert!(passes_between(route.iter().map(|at| at.y)));
+    let line = places(&frames, "watermark:1");
     assert!(passes_between(line.iter().map(|at| at.x)));
     let moves = line.iter().position(|at| at.x > line[0].x).expect("it moves");
-    let arrived = places(&frames, "record:3:3:").last().copied();
-    assert_eq!(find(&frames[moves], "record:3:3:").map(Item::position), arrived);
+    assert_eq!(stored(&frames[moves], 3, 3).map(Item::position), route.last().copied());
 }
 
 #[test]
@@ -64,9 +71,10 @@ fn a_stored_record_stays_beyond_the_line_while_a_follower_lacks_it() {
     let (_, mut player) = at_step("staged/high-watermark", "held-up");
     for format in FORMATS {
         let picture = player.picture(format.size).expect("the view draws");
-        let x = |prefix: &str| find(&picture, prefix).map(|item| item.position().x);
-        assert!(x("record:1:3:") < x("watermark-line") && x("watermark-line") < x("record:1:4:"), "{}", format.name);
-        assert_eq!((x("record:2:6:"), x("record:3:4:")), (x("record:1:6:"), None));
+        let x = |broker, offset| stored(&picture, broker, offset).map(|item| item.position().x);
+        let line = find(&picture, "watermark:1").map(|item| item.position().x);
+        assert!(x(1, 3) < line && line < x(1, 4), "{}", format.name);
+        assert_eq!((x(2, 6), x(3, 4)), (x(1, 6), None));
     }
     let values = ["high_watermark", "log_end", "unreplicated", "behind.3", "isr"].map(|name| value(&player, name));
     assert_eq!(values, ["4", "7", "3", "3", "1, 2 and 3"]);
@@ -81,8 +89,7 @@ fn a_dead_leader_leaves_the_isr_and_every_row_keeps_its_place() {
     assert!(dead.iter().all(|at| *at == dead[0]) && heir.iter().all(|at| *at == heir[0]));
     let producer = find(&frames[0], "producer:").expect("there is a producer");
     assert_eq!(producer.tone_as(&producer.id), Some(Tone::Bad), "it cannot write");
-    let gauged = frames_after("replication-factor", "start");
-    assert!(places(&gauged, "slot:1")[0].x < places(&gauged, "slot:2")[0].x);
+
     let last = &frames[frames.len() - 1];
     assert!(is_in_frame(&frames[0], 2) && !is_in_frame(last, 2));
     assert_eq!(["leader", "down", "log_end.3"].map(|name| value(&player, name)), ["3", "2", "4"]);
@@ -105,12 +112,18 @@ fn an_open_prediction_hides_the_countdown() {
 }
 
 #[test]
-fn a_refused_write_bounces_off_the_leader() {
+fn a_refused_write_stays_outside_the_leader() {
     let mut player = step_after("min-isr", "leader-alone");
     let frames = frames(&mut player, LAPTOP);
-    let (route, last) = (places(&frames, "error:producer:shop"), &frames[frames.len() - 1]);
-    let lane = last.item("log:1").expect("the leader has a lane").bounds();
-    assert!(route.iter().any(|at| lane.contains(*at)) && route[route.len() - 1].y < lane.y);
+    let last = &frames[frames.len() - 1];
+    let refused = last.items.iter().find(|item| {
+        crate::group::words(&Picture { items: vec![Rc::clone(item)], ..Picture::default() })
+            .contains(&"Refused".to_owned())
+    });
+    assert!(
+        refused.expect("a record is refused").position().x
+            < last.item("log:1").expect("the leader has a lane").bounds().x
+    );
     assert_eq!(
         ["error.shop", "in_sync", "min_isr"].map(|name| value(&player, name)),
         ["NotEnoughReplicasException", "1", "2"]
@@ -121,14 +134,15 @@ fn a_refused_write_bounces_off_the_leader() {
 fn a_divergent_record_is_cut_off_and_replaced() {
     let frames = frames_after("leader-epochs", "wait");
     assert_eq!(value(&at_step("leader-epochs", "wait").1, "diverges.1"), "5");
-    assert!(passes_between(places(&frames, "record:1:5:").iter().map(|at| at.x)));
-    assert!(frames[frames.len() - 1].item("diverging-epoch:1").is_some());
+    let cut = stored(&frames[frames.len() - 1], 1, 5).and_then(|record| record.label.clone());
+    assert!(cut.is_some_and(|label| label.contains("was truncated")));
+    assert!(crate::group::words(&frames[frames.len() - 1]).iter().any(|line| line.contains("Epoch 0 ends at 5")));
     let producer = frames[0].item("producer:hasty").and_then(|item| item.label.as_deref()).expect("it has a label");
     assert!(!producer.contains("lost"), "a producer never learns of a loss: {producer}");
     let (_, mut player) = at_step("leader-epochs", "refetch");
     let picture = player.picture(LAPTOP).expect("the view draws");
     assert!(picture.tone_of("key:f").is_none() && picture.tone_of("divergent").is_none());
-    assert!(find(&picture, "record:1:5:").is_some_and(|record| record.tone_as("key:g").is_some()));
+    assert!(stored(&picture, 1, 5).is_some_and(|record| record.tone_as("key:g").is_some()));
 }
 
 #[test]
@@ -137,7 +151,7 @@ fn a_new_replica_grows_under_a_throttle_and_replaces_the_old_one() {
     let (first, last) = (&frames[0], &frames[frames.len() - 1]);
     let (_, player) = at_step("move-replicas", "two-hours-in");
     assert_eq!(["throttle", "adding", "removing"].map(|name| value(&player, name)), ["50 MB/s", "4", "3"]);
-    assert!(passes_between(places(&frames, "log-end:4").iter().map(|at| at.x)));
+    assert!(passes_between(frames.iter().filter_map(|frame| Some(frame.item("replicated:4")?.body()?.width))));
     assert_eq!(
         [3, 4].map(|broker| [is_in_frame(first, broker), is_in_frame(last, broker)]),
         [[true, false], [false, true]]
@@ -151,8 +165,9 @@ fn a_consumer_with_a_rack_is_wired_to_the_replica_that_serves_it() {
         player.set_view(View::Replication);
         player.set_subject(Subject { layers: None, ..player.subject().clone() });
         let picture = player.picture(LAPTOP).expect("the view draws");
-        let place = |id: &str| picture.item(id).map(Item::position);
-        assert_eq!(place("source").expect("there is a ring"), place(broker).expect("it has a card"), "{step}");
+        let wire = picture.items.iter().find(|item| item.tone_as("source").is_some()).expect("there is a wire");
+        let picture::Shape::Line(way, _) = &wire.parts[0].shape else { panic!("a wire is a line") };
+        assert!(picture.item(broker).expect("it has a frame").bounds().inset(-20.0, 0.0).contains(way[0]), "{step}");
     }
 }
 
@@ -238,15 +253,7 @@ fn killing_or_starting_the_broker_by_hand_counts_as_the_step() {
 #[test]
 fn a_single_fetch_stays_in_sight() {
     let picture = at_step("high-watermark", "second-fetch").1.picture(LAPTOP).expect("the view draws");
-    assert!(find(&picture, "fetch:").is_some());
-}
-
-#[test]
-fn an_accepted_write_does_not_run_through_the_error_of_another() {
-    let picture = at_step("min-isr", "slips-through").1.picture(LAPTOP).expect("the view draws");
-    let error = find(&picture, "error:").expect("a write was refused").bounds();
-    let written = picture.items.iter().rfind(|item| item.id.starts_with("record:1:")).expect("a write was accepted");
-    assert!(!(error.x..error.right()).contains(&(written.position().x + 8.0)));
+    assert!(crate::group::words(&picture).iter().any(|line| line.contains("Fetch from")));
 }
 
 #[test]

@@ -65,7 +65,7 @@ impl<'a> Sizes<'a> {
                 _ => {
                     let mut topics: Vec<u32> =
                         member.topics.iter().copied().filter(|topic| input.layout.has(*topic)).collect();
-                    topics.sort();
+                    topics.sort_unstable();
                     *known.entry((topics, rack)).or_insert_with_key(|(topics, rack)| sizes.add_kind(topics, *rack))
                 }
             };
@@ -167,10 +167,11 @@ impl<'a> Sizes<'a> {
 
     /// The balance score: the sum of the size differences of all pairs of members, wrapping like a Java `int`.
     pub(super) fn score(sizes: impl Iterator<Item = u32>) -> i32 {
-        let mut sizes: Vec<i64> = sizes.map(i64::from).collect();
-        sizes.sort();
+        let mut sizes: Vec<u32> = sizes.collect();
+        sizes.sort_unstable();
         let count = sizes.len() as i64;
-        let weighted = sizes.iter().enumerate().map(|(place, size)| (2 * place as i64 - count + 1).wrapping_mul(*size));
+        let weighted =
+            sizes.iter().enumerate().map(|(place, size)| (2 * place as i64 - count + 1).wrapping_mul(i64::from(*size)));
         weighted.fold(0_i64, i64::wrapping_add) as i32
     }
 }

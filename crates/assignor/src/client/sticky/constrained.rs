@@ -12,6 +12,7 @@ use super::super::racks::Racks;
 use super::claims::Claims;
 use super::queues::RackQueue;
 use super::{Input, NO_OWNER};
+use crate::sort;
 use crate::{Assignment, AssignorError, TopicPartition};
 
 /// The assignment, and each partition that changes owner with its new owner.
@@ -107,7 +108,7 @@ impl Builder<'_> {
     /// nonexistent one stalls the merge and all later ones count as unassigned.
     fn open(&self) -> Vec<TopicPartition> {
         let layout = &self.input.layout;
-        let key = |own: &TopicPartition| (layout.name_rank[own.topic as usize], own.partition);
+        let key = |own: &TopicPartition| [layout.name_rank[own.topic as usize], own.partition];
         let kept = self.assignment.iter().flatten();
         let mut taken = vec![false; layout.total as usize];
         let mut has_nonexistent = false;
@@ -124,7 +125,7 @@ impl Builder<'_> {
             return open;
         }
         let mut kept: Vec<TopicPartition> = kept.copied().collect();
-        kept.sort_by_cached_key(key);
+        sort::by_key(&mut kept, key);
         let mut kept = kept.into_iter().peekable();
         layout.all().filter(|own| kept.next_if_eq(own).is_none()).collect()
     }
@@ -134,9 +135,9 @@ impl Builder<'_> {
         let mut members = vec![0_u32; racks.count as usize];
         racks.members.iter().flatten().for_each(|rack| members[*rack as usize] += 1);
         let layout = &self.input.layout;
-        open.sort_by_cached_key(|own| {
+        sort::by_key(open, |own| {
             let number = layout.number(*own);
-            number.map_or(0, |number| racks.of(number).iter().map(|rack| members[*rack as usize]).sum::<u32>())
+            [number.map_or(0, |number| racks.of(number).iter().map(|rack| members[*rack as usize]).sum::<u32>())]
         });
     }
 

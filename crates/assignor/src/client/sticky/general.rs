@@ -10,6 +10,7 @@ use super::claims::Claims;
 use super::movements::Movements;
 use super::{Input, NO_OWNER, turns};
 use crate::client::Library;
+use crate::sort;
 use crate::{Assignment, AssignorError, TopicPartition};
 
 pub(super) fn assign(input: &Input<'_>, claims: Claims) -> Result<Assignment, AssignorError> {
@@ -87,7 +88,7 @@ impl<'a> Builder<'a> {
         let topics = input.group.members.iter().flat_map(|member| member.topics);
         topics.for_each(|topic| subscribers[*topic as usize] += 1);
         let mut order = layout.by_name.clone();
-        order.sort_by_cached_key(|topic| subscribers[*topic as usize]);
+        sort::by_key(&mut order, |topic| [subscribers[*topic as usize]]);
         let partitions =
             |topic: u32| (0..layout.partitions[topic as usize]).map(move |p| TopicPartition::new(topic, p));
         let mut owners = vec![NO_OWNER; layout.total as usize];
@@ -129,10 +130,10 @@ impl<'a> Builder<'a> {
         }
         // A nonexistent partition stalls Java's merge against the sorted owned partitions.
         let key = |own: &TopicPartition| {
-            (self.subscribers[own.topic as usize], input.layout.name_rank[own.topic as usize], own.partition)
+            [self.subscribers[own.topic as usize], input.layout.name_rank[own.topic as usize], own.partition]
         };
         let mut kept: Vec<TopicPartition> = kept.copied().collect();
-        kept.sort_by_cached_key(key);
+        sort::by_key(&mut kept, key);
         let mut kept = kept.into_iter().peekable();
         self.all.iter().copied().filter(|own| kept.next_if_eq(own).is_none()).collect()
     }

@@ -7,22 +7,24 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
 use super::{Input, NO_OWNER};
+use crate::sort;
 use crate::{Assignment, TopicPartition};
 
 /// Repeatedly takes a partition from the most loaded member (the highest id on a tie): those with a previous owner
 /// first, then the lowest. Unassigned partitions follow in reverse, because librdkafka's maps iterate newest first.
 pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]) -> Vec<TopicPartition> {
     let layout = &input.layout;
-    let key = |own: &TopicPartition| (layout.name_rank[own.topic as usize], own.partition);
     let had_before = |own: &TopicPartition| layout.number(*own).is_some_and(|at| previous[at as usize] != NO_OWNER);
     let mut lists: Vec<Vec<TopicPartition>> = assignment.clone();
     for list in &mut lists {
         list.retain(|own| layout.number(*own).is_some());
         // The next one is taken from the end.
-        list.sort_by_key(|own| core::cmp::Reverse((!had_before(own), key(own))));
+        sort::by_key(list, |own| [u32::from(!had_before(own)), layout.name_rank[own.topic as usize], own.partition]);
+        list.reverse();
     }
     let place = |member: usize, lists: &[Vec<TopicPartition>]| (lists[member].len(), input.ranks[member], member);
-    let mut members = BTreeSet::from_iter((0..lists.len()).map(|member| place(member, &lists)));
+    let mut members = BTreeSet::new();
+    members.extend((0..lists.len()).map(|member| place(member, &lists)));
     let mut order = Vec::with_capacity(layout.total as usize);
     while let Some((_, _, member)) = members.pop_last() {
         if let Some(own) = lists[member].pop() {
@@ -30,7 +32,8 @@ pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]
             members.insert(place(member, &lists));
         }
     }
-    let taken = BTreeSet::from_iter(order.iter().copied());
+    let mut taken = BTreeSet::<TopicPartition>::new();
+    taken.extend(&order);
     let mut open: Vec<TopicPartition> = layout.all().filter(|own| !taken.contains(own)).collect();
     open.reverse();
     order.extend(open);

@@ -10,6 +10,9 @@ use crate::plan::block::{Block, GAP, NAME, Side};
 use crate::plan::crowd::{Crowd, PlacedClient, PlacedGroup};
 use crate::{Client, Group, Wait, World};
 
+/// In a block of one line, a status stands beside the tags if they leave this width.
+const BESIDE_TAGS_MIN: f32 = 100.0;
+
 pub fn draw(picture: &mut Picture, world: &World, crowd: &Crowd<'_>) {
     let mut previous = None;
     for placed in &crowd.clients {
@@ -131,6 +134,16 @@ pub fn draw_client(picture: &mut Picture, placed: &PlacedClient<'_>) {
 fn closed_up(block: &Block, client: &Client) -> Block {
     let mut block = block.clone();
     let is_one_line = block.status.y <= block.name.y && block.name.height > 0.0 || block.status.overlaps(block.tags);
+    let tags = tags_width(client, &block) + 2.0 * GAP;
+    let has_words = client.status.is_some() || client.wait.is_some();
+    if block.status.overlaps(block.tags)
+        && block.side == Side::Right
+        && has_words
+        && block.status.width - tags >= BESIDE_TAGS_MIN
+    {
+        block.tags.width = tags - GAP;
+        block.status = block.status.split_left(tags, 0.0).1;
+    }
     if block.side == Side::Below || is_one_line {
         return block;
     }
@@ -145,7 +158,10 @@ fn closed_up(block: &Block, client: &Client) -> Block {
         } else {
             block.tags.y + if has_name { -GAP } else { 2.0 }
         };
-    } else if block.tags.height > block.tag_height && block.held.height == 0.0 && is_one_row(client, &block) {
+    } else if block.tags.height > block.tag_height
+        && block.held.height == 0.0
+        && tags_width(client, &block) <= block.tags.width
+    {
         block.status.y = block.tags.y + block.tag_height;
     } else if is_silent && block.tags.height == 0.0 {
         let shift = block.status.height / 2.0 - 2.0;
@@ -156,9 +172,10 @@ fn closed_up(block: &Block, client: &Client) -> Block {
     block
 }
 
-fn is_one_row(client: &Client, block: &Block) -> bool {
+/// The width of a client's tags in one row.
+fn tags_width(client: &Client, block: &Block) -> f32 {
     let widths = client.tags.iter().map(|own| parts::tag::width(&own.wordings[0], block.tag_height) + GAP);
-    widths.sum::<f32>() - GAP <= block.tags.width
+    widths.sum::<f32>() - GAP
 }
 
 /// A name on one line, or on two if it has them.

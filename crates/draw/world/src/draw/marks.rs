@@ -2,7 +2,7 @@
 //! place is left out, and an offset gives way to everything else.
 
 use parts::{bookmark, lane};
-use picture::{Area, Font, Item, Part, Picture, Text, Tone, point};
+use picture::{Area, Font, Item, Part, Picture, Text, point};
 
 use crate::plan::style::{BRACKET_ROW, FLAG_OVERLAP, LIMIT_ROW};
 use crate::{Bracket, Limit, Mark, PlacedLane, Plan};
@@ -62,7 +62,8 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
     taken.0.extend(flags.iter().flatten().map(|flag| flag.inset(-1.0, 0.0)));
     taken.0.extend(lanes.iter().filter(|_| plan.style.has_tags_above).map(|placed| placed.tag));
     for (placed, flags) in lanes.iter().zip(&flags) {
-        let below = Area { y: placed.track.bottom(), height: plan.style.below(placed.lane), ..placed.area };
+        let below =
+            Area { y: placed.track.bottom(), height: plan.style.below(placed.lane) - placed.lane.foot, ..placed.area };
         for (mark, flag) in placed.lane.marks.iter().zip(flags) {
             picture.add(flagged(placed, mark, *flag, below, &mut taken));
         }
@@ -76,7 +77,8 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
     }
 
     // An offset is an item of its own, so that a record gets it only when it has landed.
-    for placed in lanes.iter().filter(|_| plan.style.has_offsets) {
+    let numbered = if plan.world.is_replicated { 1 } else { lanes.len() };
+    for placed in lanes.iter().take(numbered).filter(|_| plan.style.has_offsets) {
         for (offset, slot) in placed.row.slots() {
             let number = lane::offset(slot, placed.track.y, offset);
             let room = Area::around(number.at, slot.width + 4.0, lane::OFFSETS);
@@ -154,6 +156,6 @@ fn limit(plan: &Plan<'_>, placed: &PlacedLane<'_>, own: &Limit, taken: &mut Take
     let caption = taken.place(row, wordings.flat_map(places));
     let top = if caption.is_some() { row.bottom() } else { placed.track.y - 3.0 };
     let bottom = if placed.row.is_in_fold(own.offset) { placed.row.area.y } else { placed.track.bottom() + 3.0 };
-    let line = lane::limit(x, top, bottom, Tone::Ink);
+    let line = lane::limit(x, top, bottom, own.caption.tone);
     own.item.clone().with(line).with_all(caption.map(|it| it.tone(own.caption.tone))).inside(&placed.lane.item.id)
 }

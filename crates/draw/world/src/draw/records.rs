@@ -1,5 +1,6 @@
 //! Draws the records in the lanes, those on their way there, and the copies that consumers have read.
 
+use crate::LaneKey;
 use messages::trn;
 use parts::record::{self, Record, State};
 use parts::row::Cell;
@@ -34,6 +35,8 @@ pub enum Origin {
     Client(String),
     /// It flies straight from this broker, or from whatever stands for it.
     Broker(String),
+    /// It is a copy of what another lane has at the same offset.
+    Replica(LaneKey),
 }
 
 pub fn draw(
@@ -48,18 +51,22 @@ pub fn draw(
         return;
     }
     if !own.has_note {
-        picture.add(
-            Item::new(format!("room:{name}"))
-                .with(Part::rect(placed.track, 0.0))
-                .with_all(lane::dots(&placed.row, usize::from(own.awaited.is_some()))),
-        );
+        picture.add(Item::new(format!("room:{name}")).with(Part::rect(placed.track, 0.0)).with_all(lane::dots(
+            &placed.row,
+            own.end(),
+            usize::from(own.awaited.is_some()),
+        )));
     }
     picture.add(next_place(placed, name));
 
     for (cell, area) in &placed.row.cells {
         let item = match cell {
+            Cell::Offset(offset) if *offset >= own.end() => continue,
+            Cell::Fold(offsets) if offsets.start >= own.end() => continue,
             Cell::Free => continue,
             Cell::Fold(offsets) => {
+                let offsets = &(offsets.start..offsets.end.min(own.end()));
+
                 // A caption can point at it by the names of its last record.
                 let count = offsets.end.saturating_sub(offsets.start.max(own.start));
                 let names = entry(placed, offsets.end - 1).item.names;
@@ -84,7 +91,7 @@ pub fn draw(
 /// The place of the next record, which has an outline while one is on its way.
 fn next_place(placed: &PlacedLane<'_>, name: &str) -> Item {
     let id = format!("next:{name}");
-    let end = placed.lane.content.end;
+    let end = placed.lane.end();
     let area = placed.row.place(end);
     let item = Item::new(&id).named(&id, Tone::Dim).anchored();
     match placed.lane.awaited.filter(|_| area.width > 0.0) {
@@ -116,6 +123,7 @@ fn stored(
         Some(Origin::Broker(id)) => {
             picture.item(id).and_then(Item::body).map(|broker| wire::down(broker.at(0.5, 0.0), slot.center()))
         }
+        Some(Origin::Replica(key)) => plan.lane(*key).map(|it| vec![it.row.place(offset).center(), slot.center()]),
         None => None,
     };
     match way.as_deref() {

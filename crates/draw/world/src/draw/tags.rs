@@ -3,6 +3,7 @@
 use ordering::Order;
 use parts::{tag, wire};
 use picture::along;
+use picture::curve;
 use picture::{Align, Area, Font, Item, Part, Picture, Point, Shape, Text, Tone, point};
 
 use crate::Tag;
@@ -14,6 +15,8 @@ const COUNT_WIDTH: f32 = 26.0;
 const ARROWS_MAX: usize = 3;
 /// The points at which an arrow is checked for words in its way.
 const SAMPLES: u8 = 48;
+/// How far an arrow bends to the right to pass the words between its tags.
+const DETOUR: f32 = 22.0;
 
 /// Lays out as many tags as fit in rows, and counts the others. Their names are shortened together.
 pub fn draw_tags(picture: &mut Picture, tags: &[Tag], area: Area, height: f32, align: Align, owner: &str) {
@@ -82,13 +85,14 @@ pub fn draw_arrows<'a>(picture: &mut Picture, tags: impl Iterator<Item = &'a Tag
         samples.all(|at| words.iter().all(|line| !line.contains(at)))
     };
     for target in targets {
-        let Some(way) = way_to(picture, target).filter(is_free) else { continue };
+        let Some(way) = ways_to(picture, target, !has_columns).into_iter().flatten().find(is_free) else { continue };
         let arrow = Item::new(format!("handover:{}", target.item.id)).with_all(wire::moving(way, Tone::Accent.into()));
         picture.add(arrow.guiding());
     }
 }
 
-fn way_to(picture: &Picture, target: &Tag) -> Option<Vec<Point>> {
+/// The direct way to a tag from its source, and one that passes on their right.
+fn ways_to(picture: &Picture, target: &Tag, may_detour: bool) -> Option<Vec<Vec<Point>>> {
     let ends = [picture.item(target.source.as_ref()?)?, picture.item(&target.item.id)?];
 
     // An arrow keeps clear of the note below a tag.
@@ -98,8 +102,13 @@ fn way_to(picture: &Picture, target: &Tag) -> Option<Vec<Point>> {
     let below = |tag: Area| point(middle(tag), tag.bottom() + 4.0);
     let above = |tag: Area| point(middle(tag), tag.y - 4.0);
     if (from.y - to.y).abs() < 1.0 {
-        return Some(wire::hop(below(from), below(to), -12.0));
+        return Some(vec![wire::hop(below(from), below(to), -12.0)]);
     }
     let [start, end] = if from.y < to.y { [below(from), above(to)] } else { [above(from), below(to)] };
-    ((start.y - end.y).abs() >= 10.0).then(|| wire::down(start, end))
+    let direct = ((start.y - end.y).abs() >= 10.0).then(|| wire::down(start, end));
+
+    let sides = [from, to].map(|tag| tag.at(1.0, 0.5).offset(3.0, 0.0));
+    let turns = sides.map(|side| point((sides[0].x.max(sides[1].x) + DETOUR).min(picture.size.width - 2.0), side.y));
+    let detour = may_detour.then(|| curve([sides[0], turns[0], turns[1], sides[1]]));
+    Some(direct.into_iter().chain(detour).collect())
 }

@@ -1,7 +1,11 @@
 //! Draws the frames of the topics, and their empty lanes.
 
+use super::clients::draw_wait;
+use crate::Wait;
+use parts::client;
 use parts::frame::PADDING;
 use parts::{lane, tag};
+use picture::Align;
 use picture::{Area, Control, Font, Item, Part, Picture, marks};
 
 use super::notes::{self, Hidden};
@@ -10,6 +14,8 @@ use crate::{Lane, PlacedLane, Plan};
 
 /// The width that the controls leave for a long title.
 const TITLE_MIN: f32 = 96.0;
+/// The width of a countdown's ring, with the gap after it.
+const RING: f32 = 20.0;
 
 pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
     for placed in &plan.stack.topics {
@@ -49,7 +55,14 @@ fn draw_frame(picture: &mut Picture, plan: &Plan<'_>, placed: &PlacedTopic) {
         placed.frame.width - 2.0 * PADDING - 2.0,
         height,
     );
+    let first = plan.lanes().iter().find(|lane| lane.topic == placed.place).filter(|_| plan.world.is_replicated);
+    let (_, line) = line.split_left(first.map_or(0.0, |lane| lane.track.x - line.x + 4.0), 0.0);
     let mut line = place_controls(picture, &topic.controls, line, keep);
+    let countdown = topic.wait.as_ref().and_then(|wait| {
+        let place;
+        (place, line) = line.split_right(countdown_width(wait, line.width - keep)?, 6.0);
+        Some((wait, Area::around(place.center(), place.width, 24.0)))
+    });
 
     let badge = topic.badge.as_ref().and_then(|(item, status)| {
         let words = Font::SMALL_BOLD.whole(line.center(), &status.wordings, line.width - keep - 20.0)?;
@@ -60,6 +73,25 @@ fn draw_frame(picture: &mut Picture, plan: &Plan<'_>, placed: &PlacedTopic) {
     });
     picture.add(topic.item.clone().with_all(frame.parts(placed.frame, line).0));
     badge.into_iter().for_each(|badge| picture.add(badge));
+    if let Some((wait, area)) = countdown {
+        let (ring, words) = area.split_left(RING, 0.0);
+        draw_wait(
+            picture,
+            wait,
+            client::ring(ring.center().offset(-2.0, 0.0), 6.0, wait.left).into(),
+            words,
+            Align::Start,
+        );
+    }
+}
+
+/// The width of a countdown. It leaves half of the room to the title's note, unless it then had to lose its words.
+fn countdown_width(wait: &Wait, room: f32) -> Option<f32> {
+    let skip = wait.skip.as_ref().map_or(0.0, |skip| skip.natural_width() + 8.0);
+    let mut widths = wait.wordings.iter().map(|words| RING + Font::SMALL_BOLD.width(words) + skip + 2.0);
+    let shortest = widths.clone().next_back()?;
+    let share = (room / 2.0).max(room.min(150.0));
+    widths.find(|width| *width <= share).or(Some(shortest - skip)).filter(|width| *width <= room)
 }
 
 fn track(placed: &PlacedLane<'_>) -> Item {
@@ -95,9 +127,10 @@ fn hidden_topics(plan: &Plan<'_>, area: Area, places: &[usize]) -> Item {
     let topics = Vec::from_iter(later.into_iter().chain(earlier).map(|place| &plan.world.topics[place]));
     let hidden = topics.iter().map(|topic| {
         let exists = topic.lanes.iter().any(|lane| lane.exists);
-        Hidden { item: &topic.item, exists, focus: Some(topic.name.clone()) }
+        Hidden { item: &topic.item, exists, focus: (!plan.world.is_replicated).then(|| topic.name.clone()) }
     });
-    let mut item = notes::note("folded-topics".to_owned(), "topic", area, &Vec::from_iter(hidden));
+    let noun = if plan.world.is_replicated { "broker" } else { "topic" };
+    let mut item = notes::note("folded-topics".to_owned(), noun, area, &Vec::from_iter(hidden));
     item.names.extend(topics.iter().flat_map(|topic| &topic.lanes).flat_map(|lane| lane.item.names.iter().cloned()));
     item
 }

@@ -106,11 +106,12 @@ impl Style {
 
     /// The room below a lane.
     pub fn below(self, lane: &Lane) -> f32 {
-        match (lane.is_read, self.has_large_flags) {
-            (false, _) => 0.0,
-            (true, false) => bookmark::SMALL.height - FLAG_OVERLAP,
-            (true, true) => bookmark::LARGE.height + 3.0 + BRACKET_ROW * f32::from(self.bracket_rows),
-        }
+        lane.foot
+            + match (lane.is_read, self.has_large_flags) {
+                (false, _) => 0.0,
+                (true, false) => bookmark::SMALL.height - FLAG_OVERLAP,
+                (true, true) => bookmark::LARGE.height + 3.0 + BRACKET_ROW * f32::from(self.bracket_rows),
+            }
     }
 
     /// The least gap after a lane. Its bookmarks hang between the offsets of the next one.

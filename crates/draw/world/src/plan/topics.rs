@@ -29,6 +29,8 @@ pub struct PlacedLane<'a> {
     pub tag: Area,
     pub track: Area,
     pub row: Row,
+    /// The room for [`Lane::foot`].
+    pub foot: Area,
 }
 
 #[derive(Clone, Debug)]
@@ -95,6 +97,13 @@ impl<'a> Column<'a, '_> {
         indexes.into_iter().map(|index| &self.world.topics[place].lanes[index]).collect()
     }
 
+    /// The height from the top of a topic's frame to its first lane.
+    fn top(&self, place: usize) -> f32 {
+        let topic = &self.world.topics[place];
+        let is_numbered = !self.world.is_replicated || self.shown.iter().all(|(other, _)| *other >= place);
+        if is_numbered { self.header(topic) + self.style.above() } else { HEADER }
+    }
+
     fn header(&self, topic: &Topic) -> f32 {
         // Offsets leave enough air under the title.
         let is_low = self.style.has_offsets || self.style.tile.height < 32.0;
@@ -114,7 +123,7 @@ impl<'a> Column<'a, '_> {
         let note = if lanes.len() < topic.lanes.len() { NOTE + 4.0 } else { 0.0 };
         let tracks = self.style.track_height() * lanes.len() as f32;
         let foot = if self.style.tile.height >= 32.0 { 10.0 } else { 6.0 };
-        self.header(topic) + self.style.above() + tracks + gaps + (self.style.below(last) + note + 4.0).max(foot)
+        self.top(place) + tracks + gaps + (self.style.below(last) + note + 4.0).max(foot)
     }
 
     pub fn height(&self, air: f32) -> f32 {
@@ -136,7 +145,7 @@ impl<'a> Column<'a, '_> {
             }
             let frame = Area { y: top, height: self.frame_height(place, &lanes, air), ..area };
             let inner = frame.inset(padding(area.width), 0.0);
-            let first = top + self.header(&self.world.topics[place]) + self.style.above();
+            let first = top + self.top(place);
             let mut line = Area { y: first, height: self.style.track_height(), ..inner };
             let mut span = Area { y: first, ..frame };
             for lane in &lanes {
@@ -176,6 +185,7 @@ impl<'a> Column<'a, '_> {
             Some(range) => Row::to_scale(inner.split_right(LENGTH_WIDTH, 0.0).1, range, lane.content.end),
             None => Row::new(inner, self.style.tile.width, &lane.content),
         };
-        PlacedLane { key: lane.key, topic: place, lane, area, tag, track, row }
+        let foot = Area { y: track.bottom() + self.style.below(lane) - lane.foot, height: lane.foot, ..track };
+        PlacedLane { key: lane.key, topic: place, lane, area, tag, track, row, foot }
     }
 }

@@ -28,8 +28,6 @@ const QUEUES_MAX: u32 = 6;
 const BATCH_CONFIGS: [&str; 6] =
     ["linger.ms", "batch.size", "compression.type", "buffer.memory", "max.in.flight.requests.per.connection", "acks"];
 const RETENTION_CONFIGS: [&str; 3] = ["retention.ms", "retention.bytes", "remote.storage.enable"];
-/// Follower fetches are drawn by default only if the log is at most this many characters wide.
-const SHORT_LOG_LETTERS: u64 = 28;
 
 /// Returns the layers to draw, or `None` to draw all layers.
 pub fn of(sides: &[Story]) -> Option<Vec<String>> {
@@ -89,8 +87,9 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
             ("heartbeats", any(|story| sets_consumer_config(story, "session.timeout.ms"))),
         ],
         "producer" => vec![(BATCHES, any(is_about_batches) && all(has_few_queues))],
-        "replication" => vec![("min-isr", any(sets_min_isr)), ("fetches", all(has_short_log))],
+        "replication" => vec![("min-isr", any(sets_min_isr)), ("clients", any(|story| !story.consumers.is_empty()))],
         "storage" => vec![
+            ("zones", any(limits_cleaner)),
             ("compaction", any(is_compacted) && !all(is_compacted)),
             ("retention", any(limits_retention) && (!all(limits_retention) || any(changes_retention))),
         ],
@@ -167,6 +166,10 @@ fn sets_min_isr(story: &Story) -> bool {
     values(story, "min.insync.replicas").next().is_some()
 }
 
+fn limits_cleaner(story: &Story) -> bool {
+    ["min.compaction.lag.ms", "min.cleanable.dirty.ratio"].iter().any(|config| values(story, config).next().is_some())
+}
+
 fn is_compacted(story: &Story) -> bool {
     story.topics.iter().any(|topic| topic.options.of_topic().compact == Some(true))
         || values(story, "cleanup.policy").any(|policy| policy.contains("compact"))
@@ -179,20 +182,4 @@ fn limits_retention(story: &Story) -> bool {
 /// Whether an action changes a retention config. If so, segment ages and sizes are relevant before the change too.
 fn changes_retention(story: &Story) -> bool {
     story.acts.iter().any(|act| RETENTION_CONFIGS.iter().any(|config| act.options.config(config).is_some()))
-}
-
-fn has_short_log(story: &Story) -> bool {
-    log_letters(story) <= SHORT_LOG_LETTERS
-}
-
-/// Estimates the width, in characters, of a log that contains the figure's records.
-fn log_letters(story: &Story) -> u64 {
-    let sends = story.acts.iter().filter(|act| act.is(actions::Verb::Send)).map(|act| act.options.of_send());
-    let longest_key =
-        sends.clone().filter_map(|it| it.keys).flat_map(|keys| &keys.items).map(String::len).fold(2, usize::max);
-    let sent = sends.map(|it| it.count.unwrap_or(it.keys.map_or(1, |keys| keys.items.len() as u64)));
-    let partitions = story.partitions.iter().map(|thing| thing.options.of_partition());
-    let preloaded = partitions.map(|it| it.offset.unwrap_or(it.keys.len() as u64));
-    let of_topics = story.topics.iter().filter_map(|thing| thing.options.of_topic().offset);
-    sent.chain(preloaded).chain(of_topics).fold(0, u64::saturating_add).saturating_mul(longest_key as u64 + 1)
 }

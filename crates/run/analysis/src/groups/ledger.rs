@@ -208,7 +208,7 @@ impl Ledger {
         let mut held = vec![BTreeSet::new(); roster.names.len()];
         for (time, name, owned) in steady.chain(updates) {
             let Some(member) = roster.place(name) else { continue };
-            let rows: BTreeSet<usize> = owned.iter().filter_map(|partition| self.place(partition)).collect();
+            let rows: BTreeSet<usize> = ordering::set(owned.iter().filter_map(|partition| self.place(partition)));
             for &row in rows.symmetric_difference(&held[member]) {
                 let spans = &mut self.rows[row].spans;
                 let mut owners: Vec<usize> = spans.last().into_iter().flat_map(Span::owners).collect();

@@ -5,7 +5,7 @@
 //! The binding calls `assign` or `unassign` once a callback has returned. Errors are messages that `poll` returns,
 //! and they share one queue with the callbacks.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 use protocol::error::KafkaError;
 use protocol::group::{Callback, GroupEvent};
@@ -115,7 +115,7 @@ impl ApplicationThread {
 
     /// What the member will own once its running and queued callbacks have returned.
     pub fn granted(&self, subscriptions: &SubscriptionState) -> Vec<TopicPartition> {
-        let mut granted = BTreeSet::from_iter(subscriptions.owned());
+        let mut granted = ordering::set(subscriptions.owned());
         let running = self.frames.iter().filter_map(|frame| match frame {
             Frame::Callback(running) => Some((running.callback, &running.partitions)),
             _ => None,

@@ -203,8 +203,8 @@ impl SubscriptionState {
 
     /// `SubscriptionState.assignFromSubscribed`. Retained partitions keep their positions.
     pub fn set_assignment(&mut self, partitions: &[TopicPartition]) {
-        let owned = BTreeSet::from_iter(partitions.iter().cloned());
-        let before = BTreeSet::from_iter(self.partitions.keys().cloned());
+        let owned = ordering::set(partitions.iter().cloned());
+        let before = ordering::set(self.partitions.keys().cloned());
         if before == owned {
             return;
         }
@@ -248,7 +248,7 @@ impl SubscriptionState {
                     false => client.metadata.want(name, now),
                 }
             }
-            let names = BTreeSet::from_iter(names.iter().cloned());
+            let names = ordering::set(names.iter().cloned());
             if !self.plan.is_librdkafka() {
                 self.drop_fetched(&|partition| !names.contains(&partition.topic));
                 self.topics = names;
@@ -274,7 +274,7 @@ impl SubscriptionState {
         for name in &names {
             client.metadata.want_known(name, outbox.now());
         }
-        self.topics = BTreeSet::from_iter(names);
+        self.topics = ordering::set(names);
     }
 
     /// Requests metadata for the manual assignment.

@@ -29,7 +29,7 @@ impl Member {
         if !matches!(self.state, Stable | Joining | Acknowledging | Reconciling) {
             return;
         }
-        let partitions: BTreeSet<TopicPartition> = partitions.iter().cloned().collect();
+        let partitions: BTreeSet<TopicPartition> = ordering::set(partitions.iter().cloned());
         if self.target.number < 0 || self.target.partitions != partitions {
             self.target = Assignment { number: self.target.number + 1, partitions };
         }
@@ -85,7 +85,7 @@ impl Member {
             seen.contains(topic)
         };
         let partitions: BTreeSet<TopicPartition> =
-            BTreeSet::from_iter(self.target.partitions.iter().filter(is_known).cloned());
+            ordering::set(self.target.partitions.iter().filter(is_known).cloned());
         if partitions.len() < self.target.partitions.len() {
             self.steps.push(Step::RefreshMetadata);
         }

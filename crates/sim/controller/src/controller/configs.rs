@@ -31,7 +31,7 @@ impl Controller {
         changes: &Changes,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
-        let names: BTreeSet<&Name> = changes.iter().map(|(name, _)| name).collect();
+        let names: BTreeSet<&Name> = ordering::set(changes.iter().map(|(name, _)| name));
         if names.len() < changes.len() && *resource != ConfigResource::Quotas {
             return Err(invalid_request("Error due to duplicate config keys"));
         }

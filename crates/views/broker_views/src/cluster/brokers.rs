@@ -1,21 +1,25 @@
-//! Draws a frame for each rack and a box (card) for each broker. A card shows a small tile for each replica or, if the
-//! tiles do not fit, the number of replicas.
+//! Draws the racks and the frames of the brokers. A broker without room for tags counts its replicas.
 
+use crate::buttons::ICON_WIDTH;
 use engine::NodeId;
 use engine::event::LinkState;
 use engine::snapshot::{BrokerSnapshot, BrokerState};
 use messages::{msg, tr, trn};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Color, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, text};
+use parts::Status;
+use parts::frame::{self, Frame};
+use picture::{Area, Color, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone};
 use viewkit::{Font, Offers, font_size, gap};
 
 use super::layout::{Layout, MARKED_TILE};
 use super::model::{Broker, Model, Replica, Role};
 use super::tiling::Detail;
-use crate::buttons::{self, Choice, ICON_WIDTH, KILL};
+use crate::buttons::{self, Choice, KILL};
 
 const LINE: f32 = 15.0;
+/// A narrower broker has no room for an icon or a note.
+const WORDS_FROM: f32 = 56.0;
 /// The maximum number of brokers for which every broker's menu is built in advance. Each menu lists all other brokers,
 /// so in a larger cluster only the selected or highlighted brokers get a menu.
 const MENUS_MAX: usize = 12;
@@ -73,7 +77,8 @@ fn place_button(
 ) -> Area {
     let (area, rest) = row.split_right(if row.width >= width + 76.0 { width } else { ICON_WIDTH }, gap::TIGHT);
     let area = Area::around(area.center(), area.width, (row.height - 2.0).min(26.0));
-    let button = if rest.width >= 30.0 { buttons::first_of(offers, names, choices, area) } else { None };
+
+    let button = buttons::fitted(offers, names, choices, area).filter(|_| rest.width >= 30.0);
     let left = if button.is_some() { rest } else { row };
     picture.controls.extend(button);
     left
@@ -102,12 +107,7 @@ fn draw_frame(picture: &mut Picture, model: &Model<'_>, layout: &Layout, rack: (
     let (name, count) = rack;
     let padding = layout.plan.grid.padding;
     let row = frame.inset(padding, 0.0).split_top(layout.title, 0.0).0.split_left(indent(layout), 0.0).1;
-    let body = Part::rect(frame, padding + 6.0).fill(Color::LANE).stroke(Tone::Wire, 1.0);
-    if model.rack_count() == 0 {
-        let room = Area { width: layout.cards[0].width - indent(layout), ..row };
-        let title = Font::SMALL_BOLD.left(room, &[tr!("Kafka cluster"), tr!("Cluster"), ""]).dim();
-        return picture.add(Item::new("cluster-frame").with(body).with(title));
-    }
+    let body = Part::rect(frame, padding + 16.0).fill(Color::LANE);
 
     // A zone that comes only from a label is not a `broker.rack`, so it has no rack commands.
     let is_configured = model.brokers.iter().any(|broker| broker.state.rack.as_deref() == name);
@@ -131,29 +131,12 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: u
     let left = indent(layout);
     let row = Area::new(area.x + left, area.y, area.width - left - left.min(7.0), layout.heading);
 
-    // The card's colors show its most severe fault.
-    let body = Part::rect(area, (area.height.min(area.width) / 6.0).min(12.0));
-    let body = match fault {
-        // Show the fault with a dashed border, because a narrow card may have no space for an icon.
-        Some(Fault { tone, .. }) if area.width < 48.0 => {
-            body.fill(tone.shade(Shade::Tint)).stroke(tone, 1.5).dash(Dash::Dashed)
-        }
-        Some(Fault { tone: Tone::Bad, .. }) => {
-            body.fill(Tone::Bad.shade(Shade::Wash)).stroke(Tone::Bad.shade(Shade::Strong), 1.0)
-        }
-        _ => body.fill(Tone::Panel).stroke(Tone::Wire, 1.0),
-    };
-
     // The button is placed first, because the name and the fault label get the remaining space.
     let id = ItemId::Broker(number).to_string();
     let has_offers = model.brokers.len() <= MENUS_MAX || model.attention.rank(&ItemId::Broker(number)).is_some();
     let offers = Offers::of(model.input, |state| if has_offers { actions::broker(state, number) } else { Vec::new() });
     let top = place_button(picture, &offers, (&id, &tr!("Broker {broker}", broker = number)), (&KILL, 52.0), row);
-    let has_room_for_tag = top == row && row.height > 35.0;
-    let tag = if has_room_for_tag { fault.and_then(|fault| fault_tag(row, fault)) } else { None };
-    let heading_fault = fault.map(|it| if tag.is_some() { Fault { word: "", ..it } } else { it });
-    let title = heading(model, top, number, heading_fault);
-    let mut item = offers.attach(Item::new(&id)).with(body).with_all(title).selectable();
+    let mut item = offers.attach(Item::new(&id)).with_all(frame(model, number, fault, area, top)).selectable();
 
     // Further faults get small icons on the top edge.
     if area.width >= 72.0 {
@@ -191,45 +174,25 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: u
 
     // If the rack has no frame, its name refers to the cards of its brokers.
     let rack = rack_id(broker.rack);
-    let is_in_rack = layout.plan.has_frames && model.rack_count() > 0;
+    let is_in_rack = layout.plan.has_frames;
     picture.add(if is_in_rack { item.inside(rack) } else { item.named(rack, Tone::Ink) });
-    tag.into_iter().for_each(|tag| picture.add(Item::new(format!("fault:{number}")).with_all(tag)));
 }
 
-/// Draws a fault label on the top edge of a card. A stopped broker needs no label, because its replicas appear offline.
-fn fault_tag(heading: Area, fault: Fault) -> Option<Vec<Part>> {
-    let width = Font::SMALL_BOLD.width(fault.word) + 12.0;
-    let area = Area::new(heading.right() - width, heading.y - 5.0, width, 16.0);
-    (fault.icon != Icon::Bolt && area.x >= heading.x).then(|| marks::pill(area, fault.word, 12.0, fault.tone, true))
-}
-
-/// Draws a broker's icon, name and fault, omitting the parts that do not fit.
-fn heading(model: &Model<'_>, row: Area, number: u32, fault: Option<Fault>) -> Vec<Part> {
-    let size = if row.height >= 30.0 && row.width >= 130.0 { font_size::LARGE } else { font_size::SMALL };
-    let tone = fault.map_or(Tone::Ink, |fault| fault.tone);
-    let names = model.input.subject.broker_titles(number);
-    let indent = size * 2.0 - 9.0;
-    let has_icon = match fault {
-        // The tiles already show that the broker is offline, so prefer the name to the icon.
-        Some(Fault { icon: Icon::Bolt, .. }) if (56.0..74.0).contains(&row.width) => false,
-        Some(_) => row.width >= indent + Font::bold(size).width(&names[1]),
-        None => row.width >= 84.0,
+/// A broker's outline and title, with its most severe fault.
+fn frame(model: &Model<'_>, number: u32, fault: Option<Fault>, area: Area, line: Area) -> Vec<Part> {
+    let has_words = line.width >= WORDS_FROM;
+    let is_down = fault.is_some_and(|fault| fault.tone == Tone::Bad);
+    let frame = Frame {
+        title: model.input.subject.broker_titles(number).into(),
+        note: fault.map(|fault| Status::new(fault.word, fault.tone)),
+        icon: has_words.then_some(fault.map_or(Icon::Server, |fault| fault.icon)),
+        state: if is_down { frame::State::Down } else { frame::State::Plain },
     };
-    let room = if has_icon { row.split_left(indent, 0.0).1 } else { row };
-    // Measure the widest name, so that all cards abbreviate their names in the same way.
-    let digits = model.brokers.iter().map(|broker| broker.state.id.max(1).ilog10() as usize + 1).max().unwrap_or(1);
-    let widest = Font::bold(size).width(&tr!("Broker {broker}", broker = "0".repeat(digits)));
-    // Shorten the name to make space for the fault label. A stopped broker does not need that label.
-    let needed = fault.filter(|fault| fault.icon != Icon::Bolt).map_or(0.0, |fault| Font::SMALL.width(fault.word));
-    let names = &names[usize::from(room.width < widest + needed)..];
-    let name = Font::bold(size).choose(names, room.width);
-    let name = if has_icon { text(room.at(0.0, 0.52), name) } else { text(room.at(0.5, 0.52), name).middle() };
-    let name = name.size(size).bold().tone(tone);
-    let word = fault.map(|fault| Font::SMALL.text(room.at(1.0, 0.52), fault.word).tone(tone).end());
-    let word = word.filter(|word| has_icon && name.width() + word.width() <= room.width);
-    let (icon, color) = fault.map_or((Icon::Server, Tone::Dim), |fault| (fault.icon, tone));
-    let icon = has_icon.then(|| Part::icon(icon, row.at(0.0, 0.52).offset(size / 2.0, 0.0), size, color));
-    icon.into_iter().chain([name.into()]).chain(word.map(Part::from)).collect()
+    let (mut parts, _) = frame.parts(area, line);
+    if let Some(fault) = fault.filter(|_| !has_words) {
+        parts[0] = parts[0].clone().stroke(fault.tone, 1.5).dash(Dash::Dashed);
+    }
+    parts
 }
 
 /// Draws a bar that is divided by replica role. Also draws the replica count of each role, most severe first.
@@ -237,9 +200,9 @@ fn counts(room: Area, replicas: &[Replica<'_>]) -> Vec<Part> {
     let roles = [
         (Role::Offline, Tone::Bad, Tone::Bad.shade(Shade::Soft)),
         (Role::OutOfSync, Tone::Warn, Tone::Warn.shade(Shade::Vivid)),
-        (Role::Leader, Tone::Ink, Tone::Series(0).into()),
-        (Role::Follower, Tone::Dim, Tone::Series(0).shade(Shade::Soft)),
-        (Role::Adding, Tone::Dim, Tone::Wire.into()),
+        (Role::Leader, Tone::Ink, Tone::Ink.into()),
+        (Role::Follower, Tone::Dim, Tone::Wire.into()),
+        (Role::Adding, Tone::Accent, Tone::Accent.shade(Shade::Soft)),
     ];
 
     // Each role that occurs gets its share of the bar and a line of text.

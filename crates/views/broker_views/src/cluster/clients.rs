@@ -1,4 +1,4 @@
-//! A small pill for each producer and consumer, with what it does or why it does not.
+//! An avatar for each producer and consumer, with what it does or why it does not.
 
 use engine::group::ClientMemberState;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot, ProducerState};
@@ -6,8 +6,11 @@ use engine::transaction::ClientState as TransactionState;
 use messages::{tr, trn};
 use moves::actions;
 use moves::variation::acks_of;
-use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone};
+use parts::Face;
+use parts::client::State;
+use picture::{Area, Item, Part, Picture, Tone};
 use viewkit::{Font, Offers, role};
+use world::{Group, World};
 
 use super::brokers::rack_id;
 use super::layout::Layout;
@@ -16,23 +19,49 @@ use super::traffic::{self, Flow, Traffic};
 
 /// More partitions than this are counted instead of listed.
 const LISTED_MAX: usize = 4;
-/// Half the width of a group's badge.
-const BADGE: f32 = 11.0;
-/// Groups that get a badge: one for each color.
-const BADGES_MAX: usize = 8;
 
 type Status = Option<(&'static str, Tone)>;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) {
-    for place in &layout.seats {
-        let present: Vec<usize> = place.clients.iter().copied().filter(|index| model.clients[*index].exists).collect();
-        let parent = place.rack.map(|rack| rack_id(model.racks[rack].0));
-        let item = match present[..] {
-            [] => continue,
-            [index] => one(model, &model.clients[index], &traffic.flows[index], place.area),
-            _ => several(model, &present, parent.as_deref().unwrap_or_default(), place.area),
-        };
-        picture.add(Item { parent, ..item });
+/// Returns for each seat the place at which its wires end.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) -> Vec<Area> {
+    let subject = model.input.subject;
+    let faces = Face::of_all(model.clients.iter().map(|client| subject.label(client.name)));
+    let mut ends = Vec::new();
+    for seat in &layout.seats {
+        let present: Vec<usize> = seat.clients.iter().copied().filter(|index| model.clients[*index].exists).collect();
+        let parent = seat.rack.map(|rack| rack_id(model.racks[rack].0));
+        let mut end = seat.area;
+        match present[..] {
+            [] => {}
+            [index] => {
+                let mut client = one(model, &model.clients[index], &traffic.flows[index], faces[index].clone());
+                client.item.parent = parent;
+                end = draw_one(picture, client, seat.area);
+            }
+            _ => {
+                let note = several(model, &present, parent.as_deref().unwrap_or_default(), seat.area);
+                picture.add(Item { parent, ..note });
+            }
+        }
+        ends.push(end);
+    }
+    ends
+}
+
+/// Returns the place of its avatar.
+fn draw_one(picture: &mut Picture, client: world::Client, seat: Area) -> Area {
+    let id = client.item.id.clone();
+    let widest_status = tr!("Waiting for a leader").to_owned();
+    let group = Group { members: vec![client], widest_status, ..Group::default() };
+    World { groups: vec![group], ..World::default() }.draw_clients(picture, seat);
+    picture.item(&id).and_then(|item| item.parts.get(1)).map_or(seat, |disc| disc.bounds().inset(-2.0, -2.0))
+}
+
+fn state(model: &Model<'_>, client: &Client<'_>) -> State {
+    match client.state {
+        ClientState::Consumer(now) => viewkit::status::look(model.input, now),
+        ClientState::Producer(now) if now.client_state == Some(TransactionState::FatalError) => State::Fenced,
+        ClientState::Producer(now) => crate::clients::producer_state(now),
     }
 }
 
@@ -81,7 +110,7 @@ fn consumer_status(model: &Model<'_>, state: &ConsumerSnapshot) -> Status {
         None | Some(Member::Stable | Member::Unsubscribed) => return None,
         Some(Member::Fenced | Member::Stale | Member::Fatal) => (tr!("Out of group"), Tone::Bad),
         Some(Member::PrepareLeaving | Member::Leaving) => (tr!("Leaving"), Tone::Dim),
-        Some(_) => (tr!("Rebalancing"), Tone::Warn),
+        Some(_) => (tr!("Rebalancing"), Tone::Accent),
     })
 }
 
@@ -153,7 +182,7 @@ fn introduction(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], mut acti
     activity
 }
 
-fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> Item {
+fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], face: Face) -> world::Client {
     // A crash, a fatal error or a close takes precedence over any other status.
     let is_refused = !flows.is_empty() && flows.iter().all(|flow| flow.is_refused(model, client));
     let status = match client.state {
@@ -167,7 +196,7 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
         wordings = wordings.iter().map(|activity| format!("{word} · {activity}")).chain([word.to_owned()]).collect();
     }
 
-    // The accessible label uses the longest wording, whatever the size of the pill.
+    // The accessible label uses the longest wording, whatever room there is.
     let name = model.input.subject.label(client.name);
     let title = match (client.is_producer(), client.rack) {
         (true, Some(rack)) => tr!("Producer {name} in rack {rack}"),
@@ -185,67 +214,39 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
     if status.is_none() {
         wordings = introduction(model, client, flows, wordings);
     }
-    let parts = pill(area, name, &wordings, status.map_or(Tone::Dim, |(_, tone)| tone), has_ended(client));
-    let mut item = Item::new(&client.id).with_all(parts).named(&client.id, Tone::Ink).selectable().label(label);
-
-    // The group badge is drawn only if it stays clear of the text.
-    let badge_at = area.at(0.0, 0.5).offset(BADGE + 6.0, 0.0);
-    let has_room = item.parts[1..].iter().all(|text| text.bounds().x > badge_at.x + BADGE + 6.0);
-    if let Some(index) = groups(model).position(|name| has_room && Some(name) == client.group()) {
-        item = item.with_all(group_badge(badge_at, index));
-    }
+    let item = Item::new(&client.id).named(&client.id, Tone::Ink).selectable().label(label);
 
     // The menu offers the commands for this kind of client.
     let offers = Offers::of(model.input, |state| match client.state {
         ClientState::Producer(_) => actions::producer(state, client.name, None),
         ClientState::Consumer(_) => actions::consumer(state, client.name),
     });
-    offers.attach(item)
-}
-
-/// The groups of the run, in the order of their colors.
-pub fn groups<'a>(model: &Model<'a>) -> impl Iterator<Item = &'a str> + use<'a> {
-    let count = if model.shows("coordinators") && !model.has_group_boxes { BADGES_MAX } else { 0 };
-    model.run.last.groups.iter().take(count).map(|group| &*group.group)
-}
-
-/// Marks the members of a group: "G1" for the first. A lone letter or number would be read as a rack or a broker.
-pub fn group_badge(at: Point, index: usize) -> [Part; 2] {
-    let name = Font::SMALL.text(at, format!("G{}", index + 1)).middle().tone(Tone::OnMember);
-    [Part::rect(Area::around(at, 2.0 * BADGE, 16.0), 5.0).fill(Tone::Member(index as u8)), name.into()]
+    let icon = model.input.subject.icons.get(client.name).and_then(|icon| parts::icon(icon));
+    let tone = status.map_or(Tone::Dim, |(_, tone)| tone);
+    world::Client {
+        state: Some(self::state(model, client)),
+        has_started: true,
+        is_selected: model.input.subject.selection.as_ref() == Some(&client.id),
+        status: (!wordings.is_empty()).then_some(parts::Status { wordings, tone, icon: None }),
+        ..world::Client::new(offers.attach(item), client.name, name, Face { icon, ..face }, Some(0))
+    }
 }
 
 /// Stands for the clients that do not fit. A click selects the next of them, which then gets a place of its own.
 fn several(model: &Model<'_>, indexes: &[usize], rack: &str, area: Area) -> Item {
     let clients = || indexes.iter().map(|index| &model.clients[*index]);
     let count = indexes.len();
-    let (noun, label) = match clients().filter(|client| client.is_producer()).count() {
-        0 => (tr!("consumers"), tr!("{count} more consumers")),
-        producers if producers == count => (tr!("producers"), tr!("{count} more producers")),
-        _ => (tr!("clients"), tr!("{count} more clients")),
+    let label = match clients().filter(|client| client.is_producer()).count() {
+        0 => tr!("{count} more consumers"),
+        producers if producers == count => tr!("{count} more producers"),
+        _ => tr!("{count} more clients"),
     };
     let title = trn!(more = count, "{more} more", "{more} more");
     let selected = model.clients.iter().position(|client| Some(&client.id) == model.input.subject.selection.as_ref());
     let next = indexes.iter().filter(|index| Some(**index) > selected).min().unwrap_or(&indexes[0]);
-    let mut item =
-        Item::new(format!("clients:{rack}")).with_all(pill(area, &title, &[noun.to_owned()], Tone::Dim, false));
+    let words = Font::SMALL.centered(area, &[&label, &title, &format!("+{count}")]).dim();
+    let mut item = Item::new(format!("clients:{rack}")).with(Part::rect(area, 12.0)).with(words);
     item.names = clients().map(|client| (client.id.clone(), Tone::Ink)).collect();
     let item = item.omitting(indexes.len() as u64, "client");
     item.on_click(picture::Action::View(picture::ViewChange::Select(model.clients[*next].id.clone()))).label(label)
-}
-
-fn pill(area: Area, name: &str, wordings: &[String], tone: Tone, has_ended: bool) -> Vec<Part> {
-    let body = Part::rect(area, if area.width >= 140.0 { area.height / 2.0 } else { 12.0 });
-    let body = match tone {
-        Tone::Dim => body.fill(Tone::Panel).stroke(Tone::Wire, 1.0),
-        _ => body.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Strong), 1.0),
-    };
-    let room = area.width - 6.0;
-    let rise = if wordings.is_empty() { 0.0 } else { 7.5 };
-    let is_roomy = area.height >= 40.0 && Font::BODY_BOLD.width(name) <= room;
-    let font = if is_roomy { Font::BODY_BOLD } else { Font::SMALL_BOLD };
-    let name = font.fit(area.center().offset(0.0, -rise), &[name], room).middle();
-    let detail = Font::SMALL.whole(area.center().offset(0.0, 7.5), wordings, room).map(|it| it.middle().tone(tone));
-    let body = body.dash(if has_ended { Dash::Dashed } else { Dash::Solid });
-    [body, name.into()].into_iter().chain(detail.map(Part::from)).collect()
 }

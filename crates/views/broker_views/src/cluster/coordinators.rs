@@ -1,5 +1,6 @@
 //! The tabs under a broker that is the active controller or a coordinator.
 
+use picture::Shade;
 use std::collections::BTreeMap;
 
 use messages::tr;
@@ -105,7 +106,10 @@ fn places(tabs: &[Tab<'_>], row: Area, space: &Space) -> Vec<[Part; 2]> {
         let area = Area { x, width: width(tab, form) * scale - GAP, ..row };
         x = area.right() + GAP;
         let title = Font::SMALL.text(area.center(), title(tab, form)).middle().fit(area.width);
-        [Part::rect(area, 5.0).fill(Tone::Dim), title.tone(Tone::Panel).into()]
+        [
+            Part::rect(area.inset(0.0, 1.0), area.height / 2.0).fill(Tone::Accent.shade(Shade::Wash)),
+            title.tone(Tone::Accent).into(),
+        ]
     };
     tabs.iter().map(place).collect()
 }

@@ -1,29 +1,20 @@
-//! Draws the footer of the cluster view: topics, legend, cross-rack traffic, and a note about hidden items.
+//! Draws the footer of the cluster view: topics, cross-rack traffic, and a note about hidden items.
 
 use engine::snapshot::TopicSnapshot;
-use messages::{Message, msg, tr, trn};
-use picture::{Area, Item, ItemId, Part, Picture, Tone, text};
+use messages::{tr, trn};
+use picture::{Area, Item, ItemId, Picture, Tone};
 
 use viewkit::{Font, font_size, logs};
 
 use super::layout::{FOOTER_LINE, Layout};
-use super::model::{Model, Role};
+use super::model::Model;
 use super::tiling::Detail;
 use super::traffic::Traffic;
-use super::{clients, rows, tiles, wires};
+use super::wires;
 
 const GAP: f32 = 10.0;
-const SWATCH: f32 = 20.0;
 /// The width reserved for a label such as "+250 topics".
 const MORE_TOPICS: f32 = 80.0;
-
-const ROLES: [(Role, Message); 5] = [
-    (Role::Leader, msg!("Leader")),
-    (Role::Follower, msg!("Follower")),
-    (Role::OutOfSync, msg!("Out of sync")),
-    (Role::Offline, msg!("Offline")),
-    (Role::Adding, msg!("Being added")),
-];
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) {
     let (first, mut last) = layout.footer.split_top(FOOTER_LINE, 0.0);
@@ -39,13 +30,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
         last = last.split_right(line.width(), GAP).1;
         picture.add(item.with(line.end().tone(tone)).label(&wordings[0]));
     }
-    let row = if has_two_lines { first } else { last };
-    let beside = row.split_left(topics(picture, model, row).min(row.width), GAP).1;
-    let rooms = if has_two_lines { vec![last, beside] } else { vec![beside] };
-    let legends = rooms.into_iter().map(|room| legend(picture, model, traffic, room));
-    if let Some(fullest) = legends.filter(|it| !it.parts.is_empty()).max_by_key(|it| it.parts.len()) {
-        picture.add(fullest);
-    }
+    topics(picture, model, if has_two_lines { first } else { last });
 }
 
 /// Draws a countdown to the next broker session expiry at the right end of `line`, and shortens `line`.
@@ -72,10 +57,9 @@ pub fn spoken(line: &str) -> String {
     line.replace(" · ", tr!(", " as "between details"))
 }
 
-/// Draws the topic names that fit, and returns their total width.
-fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
-    let topics: Vec<_> =
-        model.topics.iter().enumerate().filter_map(|(index, topic)| Some((index, topic.now?))).collect();
+/// Draws the topic names that fit.
+fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) {
+    let topics = Vec::from_iter(model.topics.iter().filter_map(|topic| topic.now));
 
     // Without a topic, the row offers to create one.
     if topics.is_empty() {
@@ -84,20 +68,23 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
             let width = offer.area.width;
             offer.at(Area { y: row.y - 4.0, width, height: row.height + 4.0, ..row })
         }));
-        return row.width;
+        return;
     }
 
     // Each topic gets the longest description that fits its share of the row.
-    let share = (row.width - 250.0) / topics.len() as f32;
+    let share = row.width / topics.len() as f32;
     let mut room = row;
-    for (nth, (index, topic)) in topics.iter().enumerate() {
+    for (nth, topic) in topics.iter().enumerate() {
         let at = room.at(0.0, 0.5);
-        let sign = model.sign(*index);
         let details = describe(topic);
-        let tone = if sign.is_some() { model.tone((*index, 0)) } else { Tone::Ink };
-        let start =
-            if sign.is_some() { text(at.offset(13.0, 0.0), "") } else { text(at, format!("{} ", tr!("Topic"))) };
-        let name = start.size(font_size::SMALL).dim().then(&topic.name).bold().tone(tone).fit(share.max(170.0));
+        let name = Font::SMALL
+            .text(at, format!("{} ", tr!("Topic")))
+            .dim()
+            .then(&topic.name)
+            .size(font_size::SMALL)
+            .bold()
+            .tone(Tone::Ink);
+        let name = name.fit(share.max(170.0));
         let detail = Font::SMALL.choose(&details, share - name.width() - 2.0 * GAP);
         let line = name.then(detail).dim();
         let width = line.bounds().right() - room.x;
@@ -108,56 +95,16 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
             let more = trn!(count = topics.len() - nth, "+{count} topic", "+{count} topics");
             let mut item = Item::new("topics").with(Font::SMALL.text(at, &more).dim().fit(room.width)).label(more);
             item.names =
-                topics[nth..].iter().map(|(_, topic)| (ItemId::topic(&topic.name).to_string(), Tone::Ink)).collect();
+                topics[nth..].iter().map(|topic| (ItemId::topic(&topic.name).to_string(), Tone::Ink)).collect();
             picture.add(item.omitting((topics.len() - nth) as u64, "topic"));
-            return row.width;
+            return;
         }
         let id = ItemId::topic(&topic.name).to_string();
-        let item =
-            Item::new(&id).with(line).with_all(sign.map(|sign| Part::icon(sign, at.offset(5.0, 0.0), 9.0, tone)));
+        let item = Item::new(&id).with(line);
         let label = tr!("Topic {topic}", topic = topic.name) + &spoken(&details[0]);
-        picture.add(item.named(id, tone).label(label));
+        picture.add(item.named(id, Tone::Ink).label(label));
         room = room.split_left(width, GAP).1;
     }
-    row.width - room.width - GAP
-}
-
-/// Returns a right-aligned legend of the arrows, roles and badges. Entries that do not fit are omitted.
-fn legend(picture: &Picture, model: &Model<'_>, traffic: &Traffic, room: Area) -> Item {
-    // Collect entries only for what the picture contains.
-    let swatch = Area { width: SWATCH, ..room.inset(0.0, 2.0) };
-    let mut entries = Vec::new();
-    let arrow = |tone: Tone| vec![Part::arrow([swatch.at(0.0, 0.5), swatch.at(1.0, 0.5)], tone, 1.5)];
-    if picture.items.iter().any(|item| item.id.starts_with(rows::ARROW)) {
-        entries.push((arrow(Tone::Series(0)), tr!("Replication").to_owned()));
-    }
-    if traffic.flows.iter().flatten().any(|flow| flow.crosses_racks == Some(true)) {
-        entries.push((arrow(wires::CROSS_RACK), tr!("Cross-rack").to_owned()));
-    }
-    let replicas = Vec::from_iter(model.brokers.iter().flat_map(|broker| model.replicas(broker)));
-    for (role, word) in ROLES.into_iter().filter(|(role, _)| replicas.iter().any(|it| it.role == *role)) {
-        let (body, ink) = tiles::body(swatch, role, Tone::Series(0));
-        let crown = (role == Role::Leader).then(|| tiles::crown(swatch.center(), 10.0, ink));
-        entries.push(([body].into_iter().chain(crown).collect(), word.text().to_owned()));
-    }
-    for (index, group) in clients::groups(model).enumerate() {
-        entries.push((clients::group_badge(swatch.center(), index).to_vec(), tr!("Group {group}")));
-    }
-
-    // Line up the entries from the left until the room runs out.
-    let mut parts = Vec::new();
-    let mut width = 0.0;
-    for (sign, word) in entries {
-        let word = Font::SMALL.text(swatch.at(1.0, 0.5).offset(5.0, 0.0), word).dim();
-        let entry = Item::new("").with_all(sign).with(word).moved(width + GAP, 0.0);
-        if entry.bounds().right() > room.right() {
-            break;
-        }
-        width = entry.bounds().right() - room.x;
-        parts.extend(entry.parts);
-    }
-    // The id includes the width, so a changed legend fades in as a new item instead of sliding out of the picture.
-    Item::new(format!("legend:{width:.0}")).with_all(parts).moved(room.width - width, 0.0)
 }
 
 fn cross_rack(traffic: &Traffic) -> Vec<String> {

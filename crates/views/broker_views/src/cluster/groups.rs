@@ -2,7 +2,7 @@
 
 use engine::group::GroupType;
 use messages::tr;
-use picture::{Area, Color, Item, Part, Picture, Tone};
+use picture::{Area, Item, Picture, Tone};
 use viewkit::Font;
 
 use super::layout::{GROUP_CAPTION, Layout};
@@ -38,7 +38,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let title = if is_share { tr!("Share group: {group}") } else { tr!("Consumer group: {group}") };
         let titles = [title, tr!("Group {group}"), group.to_owned()];
         let title = Font::SMALL_BOLD.centered(area.inset(4.0, 0.0).split_bottom(GROUP_CAPTION, 0.0).0, &titles);
-        let body = Part::rect(area, 12.0).fill(Color::LANE).stroke(Tone::Dim, 1.0);
+        let body = parts::frame::Frame::default().outline(area);
         let item = Item::new(format!("members:{group}:{nth}")).named(format!("group:{group}"), Tone::Ink);
         picture
             .add(item.with(body).with(title).label(tr!("Group {group}: {members}", members = messages::list(&names))));

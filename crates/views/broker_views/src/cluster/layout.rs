@@ -23,11 +23,11 @@ const HEALTH_WIDTH: f32 = 122.0;
 /// The maximum number of clients for which the layout adds extra rows.
 const CLIENTS_MAX: usize = 36;
 /// The most that spare height adds to a tile, to the gap below a partition's row, and to the room for wires.
-const TILE_STRETCH: f32 = 44.0;
+const TILE_STRETCH: f32 = 16.0;
 const GAP_STRETCH: f32 = 14.0;
 const CHANNEL_STRETCH: f32 = 40.0;
 /// One or two rows of tiles may share this much instead, so that they do not become a thin band.
-const FEW_ROWS_STRETCH: f32 = 130.0;
+const FEW_ROWS_STRETCH: f32 = 60.0;
 
 /// What is drawn around the brokers, from most to least detailed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -109,8 +109,7 @@ impl Plan {
             && (has_buttons || is_compared || model.has_changes())
             && room.width - HEALTH_WIDTH >= model.brokers.len() as f32 * (card_min + 22.0);
         let health_width = if has_health { HEALTH_WIDTH } else { 0.0 };
-        // Without racks, all brokers share one frame, which separates them from the clients.
-        let has_frames = has_wires || (setting == Setting::Unwired && model.rack_count() > 0);
+        let has_frames = setting != Setting::Unframed && model.rack_count() > 0;
         let racks: Vec<usize> =
             if has_frames { model.racks.iter().map(|rack| rack.1).collect() } else { vec![model.brokers.len()] };
         let width = room.width - health_width;

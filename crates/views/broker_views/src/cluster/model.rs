@@ -1,5 +1,7 @@
 //! What the cluster view shows, independent of its size: racks, brokers, replicas and clients.
 
+use engine::snapshot::ReplicaSnapshot;
+use parts::tag;
 use std::collections::BTreeMap;
 
 use engine::event::TopicPartition;
@@ -8,16 +10,15 @@ use engine::snapshot::{
 };
 use engine::{EventKind, Snapshot};
 use ordering::Order;
-use picture::{Icon, ItemId, Tone};
+use picture::ItemId;
 use viewkit::layout::Attention;
 use viewkit::{Font, Input, Run, Subject, logs};
 
 use crate::timers;
 use analysis::health;
 
-/// Orange is left to traffic that crosses racks, and red to failures.
-const SERIES: [u8; 7] = [0, 3, 2, 7, 6, 8, 5];
-
+/// On a narrower tag, too little is left of a long name.
+const SHORTENED_MIN: f32 = 72.0;
 /// The least height that has room for the boxes of groups.
 const GROUP_BOXES_FROM: f32 = 240.0;
 
@@ -42,6 +43,8 @@ pub struct Model<'a> {
     pub has_group_boxes: bool,
     /// Every partition that has a slot, in order.
     pub keys: Vec<PartitionKey>,
+    /// The longest title of a partition.
+    pub widest_title: String,
     pub attention: Attention,
     topic_indexes: BTreeMap<&'a str, usize>,
 }
@@ -134,7 +137,7 @@ impl<'a> Model<'a> {
 
         // The members of a group must be adjacent to share a box.
         let mut clients = clients(run);
-        let has_group_boxes = input.subject.shows_extra("groups")
+        let has_group_boxes = (input.subject.shows_extra("groups") || input.subject.shows("coordinators"))
             && input.size.height >= GROUP_BOXES_FROM
             && clients.iter().any(|client| client.group().is_some());
         if has_group_boxes {
@@ -142,8 +145,23 @@ impl<'a> Model<'a> {
             clients.order_by_key(|client| groups.iter().position(|group| *group == client.group()));
         }
         let keys = Vec::from_iter(ordering::set(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
+        let last = keys.chunk_by(|one, next| one.0 == next.0).map(|keys| keys[keys.len() - 1]);
+        let titles = last.map(|(topic, number)| run.partition_name(topics[topic].name, number));
+        let widest_title = titles.max_by_key(|title| Font::SMALL_BOLD.width(title) as u32).unwrap_or_default();
         let attention = Attention::new(input);
-        Model { input, run, topics, brokers, racks, clients, has_group_boxes, keys, attention, topic_indexes }
+        Model {
+            input,
+            run,
+            topics,
+            brokers,
+            racks,
+            clients,
+            has_group_boxes,
+            keys,
+            widest_title,
+            attention,
+            topic_indexes,
+        }
     }
 
     /// The partitions that keep their tiles when the cards show only counts, the most important first.
@@ -189,7 +207,7 @@ impl<'a> Model<'a> {
 
     /// Whether a partition is on more than one broker in the course of the run.
     pub fn is_replicated(&self) -> bool {
-        self.brokers.iter().map(|broker| broker.slots.len()).sum::<usize>() > self.keys.len()
+        self.slot_count() > self.keys.len()
     }
 
     /// Whether an ISR or a list of replicas changes in the course of the run.
@@ -288,30 +306,39 @@ impl<'a> Model<'a> {
         self.run.partition_name(self.topics[topic].name, number)
     }
 
-    /// The width of the longest title of a partition.
+    /// The width of a low tag with the longest title of a partition.
     pub fn name_width(&self) -> f32 {
-        let last = self.keys.chunk_by(|one, next| one.0 == next.0).map(|keys| keys[keys.len() - 1]);
-        Font::SMALL_BOLD.widest(last.map(|key| self.title(key))) + 3.0
+        tag::width(&self.widest_title, 20.0)
     }
 
-    /// The width of the longest partition number, with the sign of its topic.
+    /// Whether tags of this width tell the topics apart, although their names may have to be shortened.
+    pub fn has_distinct_names(&self, width: f32) -> bool {
+        let shortened = |topic: usize| Font::SMALL_BOLD.choose(&[self.title((topic, 0))], width - 20.0);
+        let is_distinct = ordering::set((0..self.topics.len()).map(shortened)).len() == self.topics.len();
+        self.name_width() <= width || (width >= SHORTENED_MIN && is_distinct)
+    }
+
+    /// The number of replicas at any time.
+    pub fn slot_count(&self) -> usize {
+        self.brokers.iter().map(|broker| broker.slots.len()).sum()
+    }
+
+    /// The width of a low tag with the longest partition number.
     pub fn number_width(&self) -> f32 {
-        let digits = self.keys.iter().map(|key| key.1).fold(1, u32::max).ilog10() + 1;
-        digits as f32 * 9.0 + if self.topics.len() > 1 { 12.0 } else { 2.0 }
-    }
-
-    /// Partitions are colored if there is one topic, and topics otherwise.
-    pub fn tone(&self, (topic, number): PartitionKey) -> Tone {
-        Tone::Series(SERIES[if self.topics.len() > 1 { topic } else { number as usize } % SERIES.len()])
-    }
-
-    /// The shape that tells a topic from the others.
-    pub fn sign(&self, topic: usize) -> Option<Icon> {
-        (self.topics.len() > 1).then_some(Icon::Key(topic as u8))
+        tag::width(&self.keys.iter().map(|key| key.1).fold(1, u32::max).to_string(), 16.0)
     }
 }
 
-impl Replica<'_> {
+impl<'a> Replica<'a> {
+    pub fn log(&self) -> Option<&'a ReplicaSnapshot> {
+        self.partition.logs.iter().find(|log| log.broker == self.broker)
+    }
+
+    /// Its log end offset.
+    pub fn end(&self) -> u64 {
+        self.log().map_or(0, |log| log.log_end_offset)
+    }
+
     /// Whether it carries the partition's id: the leader does, or the first replica while there is none.
     pub fn stands_for_partition(&self) -> bool {
         self.partition.leader.or(self.partition.replicas.first().copied()) == Some(self.broker)

@@ -1,5 +1,6 @@
 //! Routes the lines (wires) that connect clients to replicas in the cluster view.
 
+use super::tiles::Places;
 use picture::{Area, Point, curve, point};
 
 use super::layout::Layout;
@@ -7,7 +8,7 @@ use super::model::{Model, PartitionKey};
 use super::tiling::Tiling;
 use super::traffic::{Flow, Traffic};
 
-/// Returns the points of each line that connects the client's box (card) to a replica that the client uses.
+/// Returns the points of each line that connects a client's avatar to a replica that the client uses.
 pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat): (usize, Area)) -> Vec<Vec<Point>> {
     let is_producer = model.clients[client].is_producer();
     let flows = &traffic.flows[client];
@@ -20,7 +21,6 @@ pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat):
     let ends = |index: usize| traffic.flows[index].iter().map(|flow| (flow.key, flow.broker));
     let has_racks = peers.iter().any(|peer| model.clients[*peer].rack.is_some());
     let shares_bus = peers.len() > 1 && !has_racks && peers.iter().all(|peer| ends(*peer).eq(ends(client)));
-    let brokers = ordering::set(flows.iter().map(|flow| flow.broker));
     let (edge, end) =
         if is_producer { (layout.brokers.y, seat.bottom()) } else { (layout.brokers.bottom(), seat.y - 2.0) };
 
@@ -28,20 +28,13 @@ pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat):
     let route = |flow: &Flow| {
         let mut route = exit(model, layout, flow, is_producer, &|| track(model, traffic, &peers, flow));
         let port = point(route[route.len() - 1].x, edge);
-        let is_in_line = (port.x - seat.center().x).abs() < seat.width / 2.0 - 12.0;
-        let mut x = seat.at(brokers.range(..=flow.broker).count() as f32 / (brokers.len() + 1) as f32, 0.0).x;
+        let x = seat.center().x;
         if shares_bus {
-            x = seat.center().x;
             // Repeating a point prevents the corner from being rounded, so the wires merge into one line.
             route.extend([port.x, port.x, x, x].map(|x| point(x, (edge + end) / 2.0)));
-        } else if is_in_line && (brokers.len() == 1 || has_racks) {
-            x = port.x;
         } else if has_racks {
-            // Route each client's line at a different height, so that the labels do not overlap. Cross-rack lines
-            // attach closer to the edge of the client's card.
+            // Each client's line runs at another height, so that the labels do not overlap.
             let level = (peers.partition_point(|peer| *peer < client) as f32 + 0.5) / peers.len() as f32;
-            let reach = seat.inset(if flow.crosses_racks == Some(true) { 14.0 } else { 30.0 }, 0.0);
-            x = port.x.max(reach.x).min(reach.right());
             route.extend([port.x, x].map(|x| point(x, edge + (end - edge) * level * 0.8)));
         } else {
             let neck = point(x, end - if is_producer { -1.0 } else { 7.0 });
@@ -77,12 +70,15 @@ fn exit(model: &Model<'_>, layout: &Layout, flow: &Flow, is_producer: bool, trac
         && !is_open_below
         && let Some(tile) = tile
     {
-        let start = tile.at(0.5 + side / 2.0, 0.5 + side / 4.0).offset(side, 0.0);
+        let places = Places::new(model, tile);
+        let end = if is_producer { places.tag } else { places.lane.unwrap_or(places.tag) };
+        let start = end.at(0.5 + side / 2.0, 0.5).offset(2.0 * side, 0.0);
+        let edge = tile.at(0.5 + side / 2.0, 0.0).x;
         if margin <= 10.0 || is_blocked {
             return vec![start, point(gutter, start.y)];
         }
         let share = if is_producer { track() } else { 1.0 - track() };
-        return vec![start, start.offset(side * (8.0 + (margin.min(30.0) - 10.0) * share), 0.0)];
+        return vec![start, point(edge + side * (9.0 + (margin.min(30.0) - 11.0) * share), start.y)];
     }
 
     // Otherwise a producer's line ends at the card's heading, and a consumer's line starts at the bottom.

@@ -1,9 +1,13 @@
-//! Draws a partition's row in the cluster view: arrows from the leader to its followers, and the state of the ISR.
+//! Draws a partition's row in the cluster view: a track from the leader to its followers, and the state of the ISR.
 
+use super::tiles::Places;
 use engine::NodeId;
 use engine::snapshot::{BrokerState, PartitionSnapshot};
 use messages::tr;
-use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone, point};
+use parts::tag;
+use parts::wire::{self, Look};
+use picture::Text;
+use picture::{Area, Item, Picture, Point, Tone, point};
 use viewkit::Font;
 
 use super::layout::Layout;
@@ -12,8 +16,6 @@ use super::tiling::Detail;
 use analysis::health::is_under_min_isr;
 
 const LINE: f32 = 15.0;
-/// The id prefix of replication arrows.
-pub const ARROW: &str = "replication:";
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if layout.plan.tiling.detail != Detail::Rows {
@@ -22,10 +24,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     for &key in &model.keys {
         let Some(state) = model.partition(key) else { continue };
         let tile = |id: &u32| Some((*id, layout.tile(model, model.broker_index(*id)?, key)?));
-        let mut tiles: Vec<(u32, Area)> = state.replicas.iter().filter_map(tile).collect();
+        let tiles: Vec<(u32, Area)> = state.replicas.iter().filter_map(tile).collect();
         for (id, area) in model.first_replicas(key).iter().filter(|id| !state.replicas.contains(id)).filter_map(tile) {
-            picture.add(vacancy(format!("removed:{}@{id}", model.name(key)), area));
-            tiles.push((id, area));
+            picture.add(vacancy(model, key, id, area));
         }
         draw_arrows(picture, model, (key, state), &tiles, layout.tile_gap);
         if let Some(area) = tiles.first().and_then(|(_, tile)| layout.health(*tile)) {
@@ -34,11 +35,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     }
 }
 
-/// Returns a placeholder for a replica that a reassignment has removed.
-fn vacancy(id: String, area: Area) -> Item {
-    let word = Font::SMALL.choose(&[tr!("removed"), tr!("gone"), ""], area.width);
-    let outline = Part::rect(area, 10.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed);
-    Item::new(id).with(outline).with(Font::SMALL.text(area.center(), word).middle().dim())
+/// The place of a replica that a reassignment has removed.
+fn vacancy(model: &Model<'_>, key: PartitionKey, broker: u32, slot: Area) -> Item {
+    let tag = Places::new(model, slot).tag;
+    let at = tag.at(1.0, 0.5).offset(8.0, 0.0);
+    let word = Font::SMALL.whole(at, &[tr!("removed"), tr!("gone")], slot.right() - at.x);
+    let item = Item::new(format!("removed:{}@{broker}", model.name(key)));
+    item.with_all(tag::parts(tag, &model.title(key), tag::State::Left)).with_all(word.map(Text::dim))
 }
 
 type Partition<'a> = (PartitionKey, &'a PartitionSnapshot);
@@ -56,22 +59,18 @@ fn draw_arrows(picture: &mut Picture, model: &Model<'_>, (key, state): Partition
     for &(follower, to) in tiles.iter().filter(|(id, _)| *id != leader && state.replicas.contains(id)) {
         let is_cut = analysis::health::is_cut(model.run.snapshot, leader, NodeId::Broker { id: follower });
         if !is_cut && working(follower).is_some_and(|broker| !broker.fetches_held) {
-            let width = if state.adding.contains(&follower) { 2.5 } else { 1.5 };
-            let arrow = Part::arrow(route(from, to, tiles, gap * 0.7), model.tone(key).shade(Shade::Vivid), width);
-            picture.add(Item::new(format!("{ARROW}{}@{follower}", model.name(key))).with(arrow));
+            let look = if state.adding.contains(&follower) { Look::Accented } else { Look::Resting };
+            let arrow = wire::part(route(model, from, to, gap), look, true);
+            picture.add(Item::new(format!("replication:{}@{follower}", model.name(key))).with(arrow));
         }
     }
 }
 
-/// Routes an arrow between two tiles. To avoid other tiles, it runs `detour` pixels below the row.
-fn route(from: Area, to: Area, tiles: &[(u32, Area)], detour: f32) -> Vec<Point> {
-    let side = if to.x > from.x { 1.0 } else { -1.0 };
-    if tiles.iter().all(|(_, other)| (other.x - from.x) * (other.x - to.x) >= 0.0) {
-        return vec![from.at(0.5 + side / 2.0, 0.5), to.at(0.5 - side / 2.0, 0.5).offset(-2.0 * side, 0.0)];
-    }
-    let start = from.at(0.5 + side / 4.0, 1.0);
-    let end = to.at(0.5 - side / 4.0, 1.0);
-    vec![start, start.offset(0.0, detour), end.offset(0.0, detour), end.offset(0.0, 1.0)]
+/// Followers fetch from the leader and never from each other, so the track passes below their slots.
+fn route(model: &Model<'_>, from: Area, to: Area, gap: f32) -> Vec<Point> {
+    let [start, end] = [from, to].map(|slot| Places::new(model, slot).tag.at(0.45, 1.0).offset(0.0, 1.5));
+    let y = from.bottom() + gap * 0.45;
+    vec![start, point(start.x, y), point(end.x, y), end]
 }
 
 fn health(model: &Model<'_>, (key, state): Partition<'_>, area: Area) -> Item {

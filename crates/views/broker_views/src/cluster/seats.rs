@@ -1,4 +1,4 @@
-//! Positions the client cards (the boxes that represent clients) of the cluster view, in rows or below their racks.
+//! Positions the clients of the cluster view, in rows or below their racks.
 
 use ordering::Order;
 use picture::Area;
@@ -7,6 +7,8 @@ use viewkit::Font;
 use super::model::Model;
 
 const GAP: f32 = 10.0;
+/// The room before a name.
+const AVATAR: f32 = 44.0;
 /// Three widths of a client card: the minimum for a single row, the minimum for several rows, and the normal width.
 const WIDTH: (f32, f32, f32) = (42.0, 84.0, 180.0);
 
@@ -20,7 +22,7 @@ pub struct Seat {
 }
 
 fn name_width(model: &Model<'_>, clients: &[usize]) -> f32 {
-    Font::SMALL_BOLD.widest(clients.iter().map(|index| model.input.subject.label(model.clients[*index].name))) + 6.0
+    Font::SMALL_BOLD.widest(clients.iter().map(|index| model.input.subject.label(model.clients[*index].name))) + AVATAR
 }
 
 /// Returns how many of these clients fit side by side.
@@ -33,8 +35,7 @@ pub fn across(model: &Model<'_>, clients: &[usize], room: f32) -> usize {
 pub fn line_up(model: &Model<'_>, mut clients: Vec<usize>, room: Area, rows: usize) -> Vec<Seat> {
     let capacity = across(model, &clients, room.width) * rows;
     let mut hidden = None;
-    let badge = if model.shows("coordinators") { 60.0 } else { 0.0 };
-    let pitch = WIDTH.2.max(name_width(model, &clients) * 1.2) + badge + GAP;
+    let pitch = WIDTH.2.max(name_width(model, &clients) * 1.2) + GAP;
     if clients.len() > capacity {
         // After those with attention, producers and consumers alternate, so that both kinds stay visible.
         let producers = model.clients.iter().filter(|client| client.is_producer()).count();

@@ -1,4 +1,4 @@
-//! Arranges the replicas of a broker as small boxes (tiles) inside the broker's box (card).
+//! Arranges the slots (tiles) of a broker's replicas inside its frame (card).
 
 use viewkit::layout::Extent;
 
@@ -12,6 +12,7 @@ const ROWS_MAX: usize = 12;
 /// With more rows than this, each tile shows a single line of text.
 const ROOMY_ROWS: usize = 6;
 const WORDED_WIDTH: f32 = 76.0;
+const LANE_MAX: f32 = 210.0;
 
 /// The level of detail at which replicas are drawn, from highest to lowest.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,7 +55,7 @@ impl Tiling {
             _ => (grid.card_width * 0.05).clamp(3.0, 10.0),
         };
         let room = grid.card_width - 2.0 * margin;
-        let named = model.name_width() + 22.0;
+        let named = model.name_width();
         let line = if model.shows("offsets") { Extent::new(48.0, 68.0) } else { Extent::new(34.0, 40.0) };
         let (width, height, gap) = match detail {
             Detail::Rows if model.shows("offsets") => (room, line, Extent::new(12.0, 19.0)),
@@ -62,9 +63,9 @@ impl Tiling {
             Detail::Rows => (room, Extent::new(20.0, 40.0), Extent::new(12.0, 19.0)),
             // Use a single column, because the line from a producer can reach a tile only from the side.
             Detail::Words if has_wires && model.has_producers() => (room, line, Extent::new(4.0, 10.0)),
-            Detail::Words => (named.max(WORDED_WIDTH), line, Extent::new(4.0, 10.0)),
+            Detail::Words => ((named + 14.0).max(WORDED_WIDTH), line, Extent::new(4.0, 10.0)),
             Detail::Names => (named, Extent::new(20.0, line.preferred), Extent::new(3.0, 6.0)),
-            Detail::Numbers => (model.number_width() + 6.0, Extent::new(15.5, 24.0), Extent::new(2.0, 3.0)),
+            Detail::Numbers => (model.number_width(), Extent::new(15.5, 24.0), Extent::new(2.0, 3.0)),
             Detail::Dots => (14.0, Extent::new(12.0, 14.0), Extent::fixed(2.0)),
             Detail::Counts => (room, Extent::new(22.0, 110.0), Extent::new(3.0, 8.0)),
             Detail::Ids => (room, Extent::new(0.0, 60.0), Extent::new(0.0, 8.0)),
@@ -72,13 +73,15 @@ impl Tiling {
         let across = ((room / width) as usize).max(1);
         let rows = if detail == Detail::Rows { model.keys.len() } else { slots.div_ceil(across) };
         let is_suited = match detail {
+            Detail::Rows | Detail::Words | Detail::Names if !model.has_distinct_names(room) => false,
+            Detail::Numbers if model.topics.len() > 1 => false,
             Detail::Rows => model.is_replicated() && grid.rows() == 1 && rows <= ROWS_MAX,
             Detail::Words | Detail::Names => rows * grid.rows() <= ROWS_MAX,
             Detail::Numbers | Detail::Dots => counts.sum::<usize>() <= TILES_MAX,
             Detail::Counts | Detail::Ids => true,
         };
         let columns = slots.div_ceil(rows.max(1));
-        let margin = margin.max((grid.card_width - columns as f32 * (named + 20.0).max(150.0)) / 2.0);
+        let margin = margin.max((grid.card_width - columns as f32 * (named + LANE_MAX)) / 2.0);
         is_suited.then_some(Tiling { detail, columns, rows, margin, height, gap })
     }
 }

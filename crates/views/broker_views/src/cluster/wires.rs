@@ -1,9 +1,11 @@
 //! Draws the lines (wires) between clients and replicas, with their data rates and the records in flight.
 
+use super::logs;
 use engine::NodeId;
 use engine::snapshot::BrokerState;
 use messages::tr;
-use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone, marks, point};
+use parts::wire::{self, Look};
+use picture::{Area, Item, Part, Picture, Point, Shade, Tone, marks, point};
 use viewkit::Font;
 use viewkit::labels::Space;
 
@@ -13,10 +15,11 @@ use super::routes;
 use super::traffic::{self, Flow, Traffic};
 use analysis::health;
 
-pub const CROSS_RACK: Tone = Tone::Series(1);
+pub const CROSS_RACK: Tone = Tone::Accent;
 /// The maximum number of moving records in one animation step.
-const DOTS_MAX: usize = 32;
+const TRAVELING_MAX: usize = 32;
 const LABEL_HEIGHT: f32 = 20.0;
+const RECORD: f32 = 20.0;
 
 struct Wire<'a> {
     /// An index into [`Model::clients`].
@@ -26,19 +29,20 @@ struct Wire<'a> {
 }
 
 /// Draws the lines between clients and replicas. Returns the space that these lines leave free.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) -> Space {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic, avatars: &[Area]) -> Space {
     // Flows with the same route share one wire. The moving records are drawn on top of all wires.
     let mut wires = Vec::<Wire<'_>>::new();
-    let mut dots = Vec::new();
-    for (client, seat) in layout.seats.iter().flat_map(|seat| seat.clients.iter().map(|client| (*client, seat.area))) {
+    let mut records = Vec::new();
+    let seats = layout.seats.iter().zip(avatars);
+    for (client, seat) in seats.flat_map(|(seat, avatar)| seat.clients.iter().map(|client| (*client, *avatar))) {
         for (flow, mut route) in traffic.flows[client].iter().zip(routes::of(model, layout, traffic, (client, seat))) {
             if model.clients[client].is_producer() {
                 route.reverse();
             }
-            if dots.len() < DOTS_MAX
+            if records.len() < TRAVELING_MAX
                 && let Some(event) = flow.moved
             {
-                dots.push(dot(format!("records:{event}:{}", model.name(flow.key)), &route, model.tone(flow.key)));
+                records.push(traveling(model, flow, event, &route));
             }
             if layout.plan.has_wires && wires.iter().all(|other| other.route != route) {
                 picture.add(wire(model, &model.clients[client], flow, &route));
@@ -46,7 +50,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
             }
         }
     }
-    dots.into_iter().for_each(|item| picture.add(item));
+    records.into_iter().for_each(|item| picture.add(item));
     let pieces = |wire: &Wire<'_>| Vec::from_iter(wire.route.windows(2).map(|ends| segment(ends[0], ends[1])));
 
     // With several racks, each client gets a label that says whether its traffic crosses racks.
@@ -77,18 +81,22 @@ fn wire(model: &Model<'_>, client: &Client<'_>, flow: &Flow, route: &[Point]) ->
     let node = if client.is_producer() { NodeId::Producer { name } } else { NodeId::Consumer { name } };
     let is_cut = health::is_cut(model.run.snapshot, broker.id, node);
     let fails = is_cut || broker.state == BrokerState::Stopped || flow.is_refused(model, client);
-    let arrow = match flow.crosses_racks {
-        _ if fails => Part::arrow(route, Tone::Bad, 1.5).dash(Dash::Dashed),
-        Some(true) => Part::arrow(route, CROSS_RACK, 2.5),
-        _ => Part::arrow(route, Tone::Dim, 1.5),
+    let look = match flow.crosses_racks {
+        _ if fails => Look::Cut,
+        Some(true) => Look::Accented,
+        _ => Look::Resting,
     };
+    let arrow = wire::part(route.to_vec(), look, true);
     Item::new(format!("wire:{}:{}@{}", client.id, model.name(flow.key), broker.id)).with(arrow)
 }
 
-fn dot(id: String, route: &[Point], tone: Tone) -> Item {
+/// A partition's newest record stands for those that move on a wire.
+fn traveling(model: &Model<'_>, flow: &Flow, event: u64, route: &[Point]) -> Item {
     let last = route.len() - 1;
-    let body = Part::circle(route[last], 4.0).fill(tone).stroke(tone.shade(Shade::Soft), 2.0);
-    Item::new(id).with(body).enters_from(route[0]).via(&route[1..last]).cause()
+    let tile = logs::tile(model, model.partition(flow.key).and_then(logs::newest));
+    let item = Item::new(format!("records:{event}:{}", model.name(flow.key)));
+    let item = item.with_all(tile.parts(Area::around(route[last], RECORD, RECORD)));
+    item.enters_from(route[0]).via(&route[1..last]).absorbed().floating()
 }
 
 /// Returns the label for a client's cross-rack traffic, or for its other traffic if nothing crosses racks.
@@ -136,7 +144,7 @@ fn label(model: &Model<'_>, flows: &[Flow], wires: &[Wire<'_>], channel: Area, m
     let words = Font::SMALL.text(area.center(), wording).middle();
     let item = Item::new(format!("rate:{}", client.id)).inside(&client.id).label(&wordings[0]);
     Some(if crosses_racks == Some(true) {
-        let body = body.fill(CROSS_RACK.shade(Shade::Tint)).stroke(CROSS_RACK.shade(Shade::Vivid), 1.0);
+        let body = body.fill(CROSS_RACK.shade(Shade::Wash)).stroke(CROSS_RACK.shade(Shade::Vivid), 1.0);
         item.with(body).with(words.bold().tone(CROSS_RACK))
     } else {
         item.with(body.fill(Tone::Panel).stroke(Tone::Line, 1.0)).with(words.dim())

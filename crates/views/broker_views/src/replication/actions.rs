@@ -10,7 +10,6 @@ use moves::variation::acks_of;
 use picture::{Action, Control, ControlKind, Icon, ItemId, Segment, ViewChange};
 use viewkit::{Find, Menu, Offers, Press, click, events, live, switches};
 
-use super::clients::producer_names;
 use super::model::{Model, Replica};
 use crate::buttons::{self, Choice};
 
@@ -50,7 +49,7 @@ fn may_switch_minimum(model: &Model<'_>) -> bool {
 pub fn switches(model: &Model<'_>) -> Vec<Control> {
     let input = model.input;
     let run = model.input.run();
-    let names = producer_names(model);
+    let names = super::producers::names(model);
     let mut used: Vec<&str> =
         names.iter().filter_map(|name| run.last.producers.iter().rfind(|it| *it.name == **name)).map(acks_of).collect();
     used.dedup();

@@ -10,14 +10,16 @@ use viewkit::Font;
 use super::model::Model;
 
 /// Returns the leader's bandwidth, or `None` if it is unlimited or the simulation has no reassignment.
-pub fn of(model: &Model<'_>) -> Option<Bandwidth> {
+fn of(model: &Model<'_>) -> Option<Bandwidth> {
     if model.survey.has_reassignment { model.bandwidth() } else { None }
 }
 
-pub fn draw(picture: &mut Picture, bandwidth: &Bandwidth, area: Area) {
-    if area.height == 0.0 {
-        return;
-    }
+pub fn height(model: &Model<'_>) -> f32 {
+    of(model).map_or(0.0, |_| 36.0)
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let Some(bandwidth) = of(model) else { return };
 
     // The bar is the leader's whole bandwidth, with the share of the reassignment on the left.
     let (line, bar) = area.inset(6.0, 2.0).split_top(17.0, 1.0);
@@ -37,9 +39,9 @@ pub fn draw(picture: &mut Picture, bandwidth: &Bandwidth, area: Area) {
     let height = if is_shared { bar.height / 2.0 } else { bar.height };
     let used = Area { width, height, ..bar };
     let item = Item::new("bandwidth")
-        .with(Part::rect(bar, 4.0).fill(Tone::Good.shade(Shade::Soft)))
-        .with(Part::rect(used, 4.0).fill(Tone::Warn.shade(Shade::Solid)))
-        .with(words(0.0, &taken).tone(Tone::Warn))
-        .with(words(1.0, &left).end().tone(if is_shared { Tone::Bad } else { Tone::Good }));
-    picture.add(item.named("bandwidth", Tone::Warn).label(label).cause());
+        .with(Part::rect(bar, 4.0).fill(Tone::Lane.shade(Shade::Tint)))
+        .with(Part::rect(used, 4.0).fill(Tone::Accent))
+        .with(words(0.0, &taken).tone(Tone::Accent))
+        .with(words(1.0, &left).end().tone(if is_shared { Tone::Warn } else { Tone::Dim }));
+    picture.add(item.named("bandwidth", Tone::Accent).label(label).cause());
 }

@@ -42,7 +42,7 @@ impl Motion {
     fn millis(self) -> u32 {
         match self {
             Motion::Grow => 80,
-            Motion::Call => 200,
+            Motion::Call => 300,
             Motion::Fault => 500,
             Motion::Watermark | Motion::Deliver => 650,
             Motion::Append | Motion::Replicate => 750,

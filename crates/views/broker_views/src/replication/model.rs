@@ -9,19 +9,18 @@ use engine::event::Api;
 use engine::snapshot::{ReplicaSnapshot, Timer};
 use engine::{Command, Event, EventKind, NodeId, Time};
 use ordering::Order;
-use picture::{ItemId, Tone};
-use viewkit::layout::Attention;
+use picture::Tone;
 use viewkit::{Find, Input, events};
 
 use super::loss::Loss;
 use super::survey::Survey;
-use crate::{folding, timers};
+use crate::timers;
 
 pub struct Model<'a> {
     pub input: &'a Input<'a>,
     pub survey: &'a Survey<'a>,
     pub loss: Option<Loss>,
-    /// Its replicas are in the order of their ids, unless [`Model::with_rows_first`] has changed it.
+    /// Its replicas are in the order of their ids.
     replication: Replication<'a>,
 }
 
@@ -43,18 +42,29 @@ impl<'a> Model<'a> {
         Model { input, survey, loss: Loss::latest(run.audit, &survey.partition, past), replication }
     }
 
-    /// Moves the replicas that get one of `count` rows to the front. They keep their order.
-    pub fn with_rows_first(mut self, count: usize) -> Model<'a> {
-        let ids = Vec::from_iter(self.replicas.iter().map(|replica| ItemId::Broker(replica.id)));
-        let kept = folding::kept(&Attention::new(self.input), &ids, count);
-        for (row, index) in kept.into_iter().enumerate() {
-            self.replication.replicas[row..=index].rotate_right(1);
-        }
-        self
+    /// Whether a layer is on, or a text points at what it draws.
+    pub fn shows(&self, layer: &str) -> bool {
+        let subject = self.input.subject;
+        let name = if layer == "watermark" { "high-watermark" } else { layer };
+        subject.shows(layer)
+            || (!self.has_buttons() && subject.named.iter().any(|named| named.to_lowercase().replace(' ', "-") == name))
     }
 
-    pub fn shows(&self, layer: &str) -> bool {
-        self.input.subject.shows(layer)
+    /// The place among the replicas of the leader, or else of the one that has led last.
+    pub fn leader_place(&self) -> usize {
+        let latest = || self.past.iter().rev().find_map(|event| analysis::replication::leader_after(event)?);
+        let leader = self.leader().map(|leader| leader.id).or_else(latest);
+        self.replicas.iter().position(|replica| Some(replica.id) == leader).unwrap_or(0)
+    }
+
+    /// Whether a replica is out of sync only because a reassignment is adding it.
+    pub fn is_copying(&self, replica: &Replica<'_>) -> bool {
+        self.state.is_some_and(|state| state.adding.contains(&replica.id))
+    }
+
+    /// Whether only one of several replicas has the record at an offset, although consumers can read it.
+    pub fn is_at_risk(&self, offset: u64) -> bool {
+        self.replicas.len() > 1 && self.single_copies().contains(&offset)
     }
 
     pub fn has_buttons(&self) -> bool {

@@ -1,7 +1,6 @@
 //! What is said about each replica, and how its wire from the leader looks.
 
 use engine::snapshot::BrokerState;
-use engine::{Command, Event, EventKind, Time};
 use messages::{grouped, tr, trn};
 use moves::actions;
 use picture::{Icon, Tone};
@@ -9,9 +8,6 @@ use picture::{Icon, Tone};
 use super::model::{Model, Replica};
 use super::wording::{ids, seconds};
 use analysis::replication::broker_list;
-
-/// The color of what is stored but not replicated, and of the replicas that delay it.
-pub const PENDING: Tone = Tone::Series(1);
 
 pub struct Status {
     pub title: String,
@@ -78,25 +74,48 @@ pub fn role(model: &Model<'_>, replica: &Replica<'_>) -> [&'static str; 2] {
     [role; 2]
 }
 
-/// Whether a row can have a status at some time of the run. If not, the records get its room.
-pub fn may_be_shown(model: &Model<'_>) -> bool {
-    let is_trouble = |event: &&Event| match &event.kind {
-        EventKind::CommandApplied { command, .. } => matches!(**command, Command::HoldFetches { .. }),
-        EventKind::IsrChanged { .. }
-        | EventKind::LeaderElected { leader_epoch: 1.., .. }
-        | EventKind::ReassignmentStarted { .. }
-        | EventKind::TopicDeleted { .. } => true,
-        _ => event.moment.time > Time::ZERO && crate::timers::affects_sessions(event),
+/// What follows a broker's name. The plain form says only its role, unless there is trouble or an election.
+pub fn note(model: &Model<'_>, replica: &Replica<'_>, status: &Status) -> parts::Status {
+    let [role, short_role] = role(model, replica);
+    let mut wordings = vec![role.to_owned(), short_role.to_owned()];
+    let is_elected = replica.is_leader && model.election.is_some();
+    let is_shown = (model.shows("fetches") || !status.is_calm() || is_elected) && !status.title.is_empty();
+    let behind = model.behind(replica);
+    if replica.is_down() || (is_elected && status.is_calm() && !model.shows_epochs()) {
+        wordings.insert(0, format!("{role} · {}", status.details[0]));
+    } else if is_shown {
+        let lag = (behind > 0 && !status.is_calm()).then(|| tr!("{behind} behind", behind = grouped(behind)));
+        let details = lag.iter().chain(&status.details).map(|detail| format!("{} · {detail}", status.title));
+        wordings = details.chain([status.title.clone(), status.short.clone()]).collect();
+    } else if model.replicas.len() == 1 && !model.single_copies().is_empty() {
+        wordings.insert(0, format!("{role} · {}", tr!("Only one copy")));
+    }
+
+    // What has just passed between a follower and the leader comes first, and a rack is added if there is room.
+    if let Some(exchange) = exchange(model, replica) {
+        wordings.splice(..0, [format!("{} · {exchange}", status.title), exchange]);
+    }
+    if let Some(rack) = replica.broker.rack.as_ref().filter(|_| model.shows("clients")) {
+        let with_rack = Vec::from_iter(wordings.iter().map(|words| format!("{} · {words}", tr!("Rack {rack}"))));
+        wordings.splice(..0, with_rack);
+    }
+    let tone = match status.tone {
+        _ if replica.is_down() => Tone::Bad,
+        Tone::Warn | Tone::Bad => status.tone,
+        _ if is_elected || model.single_fetch(replica).is_some() => Tone::Accent,
+        _ => Tone::Dim,
     };
-    model.shows("fetches")
-        || model.has_buttons()
-        || model.survey.events.iter().any(is_trouble)
-        || model.replicas.iter().any(|replica| !status(model, replica).is_calm())
+    parts::Status { wordings, tone, icon: None }
 }
 
-/// The basic form mentions only trouble and elections.
-pub fn is_shown(model: &Model<'_>, replica: &Replica<'_>, status: &Status) -> bool {
-    model.shows("fetches") || !status.is_calm() || (replica.is_leader && model.election.is_some())
+/// The fetch that a command has asked for, or the leader's response that made a follower truncate its log.
+fn exchange(model: &Model<'_>, replica: &Replica<'_>) -> Option<String> {
+    if let Some(((_, end), (epoch, _))) = model.fresh_cut(replica).zip(replica.log?.epochs.last())
+        && model.shows_epochs()
+    {
+        return Some(tr!("Epoch {epoch} ends at {end}"));
+    }
+    Some(tr!("Fetch from {offset}", offset = grouped(model.single_fetch(replica)?)))
 }
 
 pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
@@ -111,7 +130,7 @@ pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         None if replica.is_leader => return leading(model, replica),
         None => following(model, replica),
     };
-    if state.elr.contains(&replica.id) && (model.shows("clients") || model.shows("fetches")) {
+    if state.elr.contains(&replica.id) && ["clients", "fetches", "min-isr"].iter().any(|layer| model.shows(layer)) {
         status.details = vec![tr!("Eligible leader (ELR)").to_owned(), tr!("Eligible leader").to_owned()];
     }
     status
@@ -139,7 +158,9 @@ fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
         }
         _ => (tr!("Waiting for the controller"), tr!("Connecting"), Icon::Clock),
     };
-    Some(Status::new(title, short, place, if obstacle == Icon::Cross { Tone::Bad } else { PENDING }).behind(obstacle))
+    Some(
+        Status::new(title, short, place, if obstacle == Icon::Cross { Tone::Bad } else { Tone::Warn }).behind(obstacle),
+    )
 }
 
 fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
@@ -158,7 +179,7 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
             tr!("From {brokers}", brokers = broker_list(&awaited)),
             tr!("From {brokers}", brokers = ids(&awaited)),
         ];
-        Status { details, ..Status::new(tr!("Waiting for a fetch"), tr!("Needs a fetch"), "", PENDING) }
+        Status { details, ..Status::new(tr!("Waiting for a fetch"), tr!("Needs a fetch"), "", Tone::Warn) }
     } else if state.removing.contains(&replica.id) {
         Status::new(tr!("Being replaced"), tr!("Leaving" as "replica"), tr!("Still the leader"), Tone::Ink)
     } else if let Some(election) = model.election {
@@ -206,11 +227,11 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         let waited = seconds(model.input.now.since(model.last_sign(replica)).0);
         let place = if replica.is_in_sync { tr!("Still in the ISR") } else { tr!("Out of the ISR") };
         let status = match behind {
-            1.. => Status::new(&tr!("No fetch for {waited}"), tr!("Not fetching"), place, PENDING),
+            1.. => Status::new(&tr!("No fetch for {waited}"), tr!("Not fetching"), place, Tone::Warn),
             0 if model.is_unconfirmed(replica) => {
-                Status::new(tr!("Not confirmed yet"), tr!("Unconfirmed"), fetching, PENDING)
+                Status::new(tr!("Not confirmed yet"), tr!("Unconfirmed"), fetching, Tone::Warn)
             }
-            0 if !model.survey.has_single_fetches => Status::new(tr!("Paused"), tr!("Paused"), place, PENDING),
+            0 if !model.survey.has_single_fetches => Status::new(tr!("Paused"), tr!("Paused"), place, Tone::Warn),
             0 => Status::new(tr!("Confirmed"), tr!("Confirmed"), tr!("Own watermark {own}"), Tone::Good),
         };
         return if model.is_fetching(replica) { status } else { status.behind(Icon::Pause) };
@@ -228,10 +249,10 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     match model.throttle(replica) {
         Some(rate) => {
             let rate = messages::byte_rate(rate);
-            Status::new(&tr!("Throttled to {rate}"), &rate, tr!("Not in the ISR"), PENDING).behind(Icon::Clock)
+            Status::new(&tr!("Throttled to {rate}"), &rate, tr!("Not in the ISR"), Tone::Warn).behind(Icon::Clock)
         }
         None if !replica.is_in_sync => {
-            Status::new(tr!("Catching up"), tr!("Catching up"), tr!("Not in the ISR"), PENDING)
+            Status::new(tr!("Catching up"), tr!("Catching up"), tr!("Not in the ISR"), Tone::Warn)
         }
         None if !model.is_served() => Status::new(tr!("Waiting for a leader"), tr!("Waiting"), fetching, Tone::Dim),
         None if behind > 0 => Status::new(tr!("Fetching"), tr!("Fetching"), fetching, Tone::Good),

@@ -1,18 +1,11 @@
-//! The summary and the legend of the replication view.
+//! The summary of the replication view.
 
 use messages::{sentences, tr, trn};
-use picture::{Picture, Swatch, Tone};
 
 use super::model::Model;
-use super::status::PENDING;
-
-pub fn describe(picture: &mut Picture, model: &Model<'_>) {
-    add_legend(picture, model);
-    picture.summary = summary(model);
-}
 
 /// Names the leader and the ISR, and says what consumers can see.
-fn summary(model: &Model<'_>) -> String {
+pub fn describe(model: &Model<'_>) -> String {
     let partition = &model.survey.partition;
     let Some(state) = model.state else {
         return tr!("{topic} and all of its replicas were deleted.", topic = partition.topic);
@@ -44,20 +37,4 @@ fn summary(model: &Model<'_>) -> String {
         ),
     };
     sentences(&replicas, &visible)
-}
-
-fn add_legend(picture: &mut Picture, model: &Model<'_>) {
-    picture.explain(Swatch::Filled, Tone::Accent, tr!("Replicated"));
-    if !model.single_copies().is_empty() {
-        picture.explain(Swatch::Filled, model.single_copy_tone(), tr!("Only one copy"));
-    }
-    let pending = if model.shows("watermark") { tr!("Above the high watermark") } else { tr!("Not replicated yet") };
-    picture.explain(Swatch::Hatched, PENDING, pending);
-    picture.explain(Swatch::Outline, PENDING, tr!("Not fetched"));
-    if model.shows_epochs() {
-        picture.explain(Swatch::Hatched, Tone::Bad, tr!("Divergent"));
-    }
-    if model.survey.has_single_fetches {
-        picture.explain(Swatch::Dot, Tone::Accent, tr!("A follower's own high watermark"));
-    }
 }

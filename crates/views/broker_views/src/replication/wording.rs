@@ -9,11 +9,6 @@ pub fn records(count: u64) -> String {
     trn!(records = count, "{records} record", "{records} records")
 }
 
-/// Counts the things that are not drawn.
-pub fn more(count: usize) -> String {
-    trn!(count, "+{count} more", "+{count} more")
-}
-
 /// Its key, or else its value.
 pub fn record_name(record: &Record) -> &str {
     [&record.key_text, &record.value]
@@ -41,16 +36,5 @@ pub fn election(election: Election) -> &'static str {
         Election::Eligible => tr!("It was in the ELR"),
         Election::LastKnown => tr!("Last known leader"),
         Election::Unclean => tr!("Unclean election"),
-    }
-}
-
-/// A word or two for the narrowest cards.
-pub fn shortest_election(election: Election) -> &'static str {
-    match election {
-        Election::Preferred => tr!("preferred"),
-        Election::InSync => tr!("in sync"),
-        Election::Eligible => tr!("eligible"),
-        Election::LastKnown => tr!("last known"),
-        Election::Unclean => tr!("unclean"),
     }
 }

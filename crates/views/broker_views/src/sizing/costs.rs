@@ -104,7 +104,7 @@ fn draw_broker(picture: &mut Picture, input: &Input<'_>, model: &Sizing<'_>, bro
         inner.split_right(if area.width >= 150.0 { 52.0 } else { buttons::ICON_WIDTH }, gap::TIGHT)
     };
     let place = Area::around(place.center(), if place.width >= 52.0 { 52.0 } else { buttons::ICON_WIDTH }, 26.0);
-    if let Some(button) = buttons::first_of(&offers, (&id, &title), &buttons::KILL, place) {
+    if let Some(button) = buttons::fitted(&offers, (&id, &title), &buttons::KILL, place) {
         picture.controls.push(button);
         inner = rest;
     }

@@ -8,7 +8,6 @@ use units::grouped;
 use viewkit::{Beat, Milestone, Trace};
 
 use super::model::Replica;
-use super::widgets::{ACTIVE, DATA};
 
 /// Events less than this many microseconds apart are one motion.
 const TOGETHER: u64 = 20_000;
@@ -93,9 +92,11 @@ fn key_moment(event: &Event) -> Option<Milestone> {
     let segment =
         |base_offset: &u64, what: &str, tone| Milestone::new(format!("Segment {} {what}", grouped(*base_offset)), tone);
     Some(match &event.kind {
-        EventKind::SegmentRolled { base_offset, .. } => segment(base_offset, "was opened", ACTIVE).short("New segment"),
+        EventKind::SegmentRolled { base_offset, .. } => {
+            segment(base_offset, "was opened", Tone::Good).short("New segment")
+        }
         EventKind::SegmentUploaded { base_offset, .. } => {
-            segment(base_offset, "was copied to remote storage", DATA).short("Uploaded")
+            segment(base_offset, "was copied to remote storage", Tone::Accent).short("Uploaded")
         }
         EventKind::SegmentDeleted { base_offset, reason: DeleteReason::Local, .. } => {
             segment(base_offset, "was removed from the disk", Tone::Warn).short("Deleted locally")

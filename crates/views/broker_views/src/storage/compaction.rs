@@ -6,7 +6,8 @@ mod table;
 mod zones;
 
 use engine::EventKind;
-use picture::{Area, Item, Picture, Swatch, Tone, marks};
+use parts::frame::{self, Frame};
+use picture::{Area, Item, Picture, Tone};
 
 use viewkit::layout::Extent;
 use viewkit::{Font, gap, logs};
@@ -20,10 +21,10 @@ use lines::Lines;
 use table::Table;
 
 /// The height of a line of the log. A log on a single line needs extra height for its arrows.
-const ONLY_LINE: Extent = Extent::new(80.0, 124.0);
-const WRAPPED_LINE: Extent = Extent::new(80.0, 90.0);
+const ONLY_LINE: Extent = Extent::new(92.0, 132.0);
+const WRAPPED_LINE: Extent = Extent::new(92.0, 100.0);
 /// The maximum extra height of the log when there is spare space.
-const STRETCH_MAX: f32 = 240.0;
+const STRETCH_MAX: f32 = 60.0;
 
 /// The heights of the picture's sections. `zones` (the clean/dirty bands) and `pins` (the offset labels) are totals
 /// over all lines of the log.
@@ -88,6 +89,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
 
     // Draw the sections from top to bottom. A wrapped log has no room for arrows or a callout above its records, so
     // the note's row goes there.
+    let body = body.split_top(((spare - STRETCH_MAX) / 2.0).max(0.0).floor(), 0.0).1;
     let (area, rest) = body.split_top(log + spare.clamp(0.0, STRETCH_MAX) + zones + pins + note, 0.0);
     let (note, area) = if lines.count() > 1 { area.split_top(note, 0.0) } else { area.split_bottom(note, 0.0) };
     lines.draw(picture, model, area, zones, pins);
@@ -99,8 +101,6 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     if model.is_chosen {
         draw_status(picture, model, &slots, Area { height: Gauge::HEIGHT, ..rest });
     }
-    picture.explain(Swatch::Outline, Tone::Dim, "Removed");
-    picture.explain(Swatch::Filled, Tone::Dim, "Tombstone");
 }
 
 /// Draws the status line. If the last write was rejected, it shows the error. Otherwise it shows a countdown and a
@@ -114,7 +114,7 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
         let name = error.exception.rsplit('.').next().unwrap_or_default();
         let wordings = [format!("{name}: {}", error.message), format!("Refused: {name}"), name.to_owned()];
         let words = Font::BODY_BOLD.choose(&wordings, area.width - 16.0);
-        let item = Item::new("rejected").with(marks::tinted_card(area, Tone::Bad));
+        let item = Item::new("rejected").with(Frame { state: frame::State::Down, ..Frame::default() }.outline(area));
         let item = item.with(Font::BODY_BOLD.text(area.center(), words).middle().tone(Tone::Bad)).cause();
         return picture.add(item.named("rejected", Tone::Bad).label(&wordings[0]).inside(model.id()));
     }

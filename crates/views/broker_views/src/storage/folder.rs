@@ -13,7 +13,7 @@ use super::model::Model;
 use super::pins::{self, Pin};
 use super::segment::{self, Role};
 use super::waits;
-use super::widgets::{ACTIVE, Gauge, NOTE, file_name, line, note};
+use super::widgets::{ACTIVE, Gauge, NOTE, file_name, line};
 use super::wording::{elapsed, period, roll_cause};
 use batches::Bars;
 
@@ -22,9 +22,7 @@ const HEADING: Extent = Extent::new(18.0, 24.0);
 /// The padding above and below a row's content, and between rows.
 const PADDING: Extent = Extent::new(3.0, 6.0);
 /// The maximum extra height of a bar when there is spare space.
-const STRETCH_MAX: f32 = 48.0;
-/// From this height on, the room that the segments leave is outlined.
-const VACANCY_MIN: f32 = 90.0;
+const STRETCH_MAX: f32 = 20.0;
 /// The countdown is hidden if it would leave less than this height for the rows.
 const ROWS_MIN: f32 = 160.0;
 
@@ -170,13 +168,6 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
         && let Some(deadline) = waits::deletion(model, None)
     {
         deadline.draw(picture, model, Area { height: countdown, ..below });
-    }
-
-    // A directory with few segments shows what the remaining room is for, unless that could answer a prediction.
-    if model.is_chosen && model.input.shows_future && rest.height >= VACANCY_MIN {
-        let area = body.split_bottom(rest.height, 0.0).0.inset(0.0, gap::MEDIUM);
-        let words = note(area.center(), &["Room for later segments"], area.width).middle();
-        picture.add(logs::reserved("vacancy", area, Tone::Dim, true).with(words));
     }
 }
 

@@ -1,13 +1,17 @@
 //! Draws pins, which are labels that point at offsets: consumer positions, the log start offset and the offset up to
 //! which the log has been compacted.
 
+use super::widgets::line;
+use parts::Face;
+use parts::bookmark::{self, Bookmark};
 use std::ops::Range;
+use viewkit::Font;
 
 use engine::EventKind;
-use picture::{Area, Item, ItemId, Part, Picture, Point, Tone, marks, point};
+use picture::{Area, Item, ItemId, Part, Picture, Point, Tone, point};
 use units::grouped;
+use viewkit::gap;
 use viewkit::layout::{Span, spread};
-use viewkit::{font_size, gap};
 
 use super::model::Model;
 use super::query::Query;
@@ -23,6 +27,8 @@ pub struct Pin {
     label: String,
     offset: u64,
     tone: Tone,
+    /// A consumer has a bookmark.
+    face: Option<Face>,
 }
 
 /// Returns the labels, such as consumer positions, that point into `offsets`. They are sorted by offset.
@@ -42,20 +48,36 @@ pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
         ("cleaner-point", "Cleaner point".to_owned(), clean, has_tail_and_head),
     ] {
         let words = format!("{name} {}", grouped(offset));
-        pins.extend(applies.then(|| Pin { id: id.to_owned(), label: words.clone(), words, offset, tone: Tone::Dim }));
+        pins.extend(applies.then(|| Pin {
+            id: id.to_owned(),
+            label: words.clone(),
+            words,
+            offset,
+            tone: Tone::Accent,
+            face: None,
+        }));
     }
 
     // Consumers are inserted in order of their positions. One that is below the log start offset is red.
-    for (name, offset) in model.consumers().take(CONSUMERS_MAX) {
+    let subject = model.input.subject;
+    let consumers = Vec::from_iter(model.consumers().take(CONSUMERS_MAX));
+    let faces = Face::of_all(consumers.iter().map(|(name, _)| subject.label(name)));
+    for ((name, offset), face) in consumers.into_iter().zip(faces) {
+        let face = Some(Face { icon: subject.icons.get(name).and_then(|icon| parts::icon(icon)), ..face });
         let tone = if offset < start { Tone::Bad } else { Tone::Ink };
         let id = ItemId::consumer(name).to_string();
-        let name = model.input.subject.label(name);
+        let name = subject.label(name);
         let words = format!("{name} at {}", grouped(offset));
         let label = format!("{name} is at offset {offset}");
-        pins.insert(pins.partition_point(|pin| pin.offset <= offset), Pin { id, words, label, offset, tone });
+        pins.insert(pins.partition_point(|pin| pin.offset <= offset), Pin { id, words, label, offset, tone, face });
     }
     pins.retain(|pin| offsets.contains(&pin.offset));
     pins
+}
+
+/// The same for consumers only.
+pub fn bookmarks(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
+    within(model, offsets).into_iter().filter(|pin| pin.face.is_some()).collect()
 }
 
 fn has_zones(model: &Model<'_>) -> bool {
@@ -77,24 +99,27 @@ pub fn are_expected(model: &Model<'_>) -> bool {
         || model.run.future.iter().any(|event| adds_one(&event.kind))
 }
 
-/// Draws offset labels in `row`, each as close to its offset as possible. Labels for one offset share an arrow.
+/// Draws labels in `row`, each as close to its offset as possible.
 pub fn draw(picture: &mut Picture, pins: &[Pin], row: Area, parent: &str, tip: &dyn Fn(u64) -> Point) {
-    let natural = |pin: &Pin| marks::pill_width(&pin.words, font_size::SMALL) + gap::SMALL;
+    let bookmark = |pin: &Pin| pin.face.clone().map(|face| Bookmark { face, is_hollow: false, tone: pin.tone });
+    let lead = |pin: &Pin| bookmark(pin).map_or(2.0, |bookmark| bookmark.width(bookmark::SMALL));
+    let natural = |pin: &Pin| lead(pin) + Font::SMALL_BOLD.width(&pin.words) + 2.0 * gap::SMALL;
     let scale = (row.width / pins.iter().map(natural).sum::<f32>()).min(1.0);
-    let wanted = |pin: &Pin| {
-        let length = natural(pin) * scale - gap::SMALL;
-        Span { start: tip(pin.offset).x - row.x - length / 2.0, length }
+    let wanted = |pin: &Pin| Span {
+        start: tip(pin.offset).x - row.x - lead(pin) / 2.0,
+        length: natural(pin) * scale - gap::SMALL,
     };
     let mut spans = Vec::from_iter(pins.iter().map(wanted));
     spread(&mut spans, gap::SMALL, row.width);
-    for (place, pin) in pins.iter().enumerate() {
+    for (pin, span) in pins.iter().zip(spans) {
         let at = tip(pin.offset);
-        let area = Area { height: PIN, ..spans[place].column_of(row) };
-        let has_arrow = place == 0 || pins[place - 1].offset != pin.offset;
-        let foot = point(at.x.min(area.right() - 6.0).max(area.x + 6.0), row.y);
-        let item = Item::new(&pin.id)
-            .with_all(marks::pill(area, &pin.words, font_size::SMALL, pin.tone, true))
-            .with_all(has_arrow.then(|| Part::arrow([foot, at], pin.tone, 2.0)));
+        let (flag, rest) = Area { height: PIN, ..span.column_of(row) }.split_left(lead(pin), gap::TIGHT);
+        let mark = match bookmark(pin) {
+            Some(bookmark) => bookmark.parts(flag, at, row.y).into(),
+            None => vec![Part::line([at, point(at.x, row.y + 2.0)], pin.tone, 2.0)],
+        };
+        let words = line(rest.at(0.0, 0.5), &[&pin.words, &grouped(pin.offset)], Font::SMALL_BOLD, rest.width + 1.0);
+        let item = Item::new(&pin.id).with_all(mark).with(words.tone(pin.tone));
         picture.add(item.named(&pin.id, pin.tone).label(&pin.label).inside(parent).floating());
     }
 }

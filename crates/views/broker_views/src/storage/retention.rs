@@ -1,9 +1,10 @@
-//! Draws retention. Segments move toward a line that marks the limit. A segment is deleted after it has completely
-//! crossed the line.
+//! Draws retention. Where time passes, segments move toward a line that marks the limit, and are deleted after they
+//! have crossed it. A still picture lists them instead.
 
 mod axis;
-mod columns;
 mod gone;
+mod list;
+mod segment;
 mod tier;
 
 use picture::{Area, Item, Part, Picture, Swatch, Tone, point};
@@ -12,17 +13,15 @@ use viewkit::layout::Extent;
 use viewkit::{Font, font_size, gap};
 
 use super::model::Model;
-use super::widgets::{DATA, line, note};
+use super::widgets::{line, note};
 use super::wording::elapsed;
 use super::{pins, waits};
 use axis::Axis;
-use columns::Columns;
+use list::List;
 use tier::Tier;
 
 const RULER: f32 = 22.0;
 const FIGURES: f32 = 46.0;
-/// The minimum width at which a legend fits beside the countdown.
-const LEGEND_MIN: f32 = 590.0;
 /// The countdown is hidden if it would leave less than this height for the local and remote rows.
 const LANES_MIN: f32 = 210.0;
 const TIER_MAX: f32 = 320.0;
@@ -33,24 +32,28 @@ fn lanes_extent(model: &Model<'_>) -> Extent {
     tier + tier.only_if(model.is_tiered()) + Extent::fixed(RULER)
 }
 
-pub fn extent(model: &Model<'_>) -> Extent {
+fn is_moving(model: &Model<'_>) -> bool {
+    (model.can_age() || model.is_in_lesson()) && !model.input.subject.options.is_still
+}
+
+fn segments_extent(model: &Model<'_>, width: f32) -> Extent {
+    if is_moving(model) { lanes_extent(model) } else { List::new(model, &Axis::new(model), width).extent() }
+}
+
+pub fn extent(model: &Model<'_>, width: f32) -> Extent {
     let figures = Extent::new(0.0, FIGURES + gap::LARGE).only_if(model.input.subject.shows("figures"));
-    lanes_extent(model) + figures + Extent::new(0.0, waits::HEIGHT)
+    segments_extent(model, width) + figures + Extent::new(0.0, waits::HEIGHT)
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let axis = Axis::new(model);
     let subject = model.input.subject;
-    let has_pins = pins::are_expected(model);
-
-    // Segments that age travel along a proportional axis. Otherwise each gets a column, even after it is deleted.
-    let is_moving = (model.can_age() || model.is_in_lesson()) && !subject.options.is_still;
-    let columns = if is_moving { None } else { Columns::new(model, &axis, body.width) };
 
     // The countdown and the figures are drawn only if they leave enough height for the tiers.
     let tiers = if axis.is_tiered { 2 } else { 1 };
-    let least = lanes_extent(model).min;
-    let body = body.inset(0.0, (body.height - TIER_MAX * tiers as f32 - RULER - FIGURES - 20.0).max(0.0) / 2.0);
+    let least = segments_extent(model, body.width).min;
+    let most = if is_moving(model) { TIER_MAX * tiers as f32 } else { body.height };
+    let body = body.inset(0.0, (body.height - most - RULER - FIGURES - 20.0).max(0.0) / 2.0);
     let has_footer = body.height >= least.min(LANES_MIN) + waits::HEIGHT;
     let (footer, body) = body.split_bottom(if has_footer { waits::HEIGHT } else { 0.0 }, 0.0);
     if has_footer && let Some(deadline) = waits::deletion(model, due_ms(model, &axis)) {
@@ -59,31 +62,26 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let has_figures = subject.shows("figures") && body.height >= least + FIGURES + gap::LARGE;
     let (figures, rest) = if has_figures { body.split_bottom(FIGURES, gap::LARGE) } else { (body, body) };
 
-    // The disk is above remote storage, and both share the ruler below them.
-    let (ruler, lanes) = rest.split_bottom(RULER, 0.0);
-    let tier = |id, place| Tier::new(id, &axis, columns.as_ref(), lanes.row(place, tiers, gap::LARGE), has_pins);
-    let disk = tier("disk", 0);
-    let remote = axis.is_tiered.then(|| tier("remote", 1));
-    draw_tiers(picture, model, &axis, &disk, remote.as_ref());
-    match &columns {
-        Some(columns) => {
-            disk.boxes.iter().for_each(|(span, area)| columns::draw_keys(picture, model, span, tier::bar(*area)));
-            picture.add(columns.ruler(&axis, ruler.inset(6.0, 0.0)));
-            if axis.overdue().is_some() && has_footer && body.width >= LEGEND_MIN {
-                picture.add(Item::new("legend").with(note(
-                    footer.at(0.01, 0.5),
-                    &["Hatched: past the limit"],
-                    body.width,
-                )));
-            }
-        }
-        None => picture.add(draw_ruler(&axis, &disk, ruler)),
+    if is_moving(model) {
+        draw_moving(picture, model, &axis, rest);
+    } else {
+        List::new(model, &axis, rest.width).draw(picture, rest);
     }
     if has_figures {
         draw_figures(picture, model, &axis, figures);
     }
-    picture.explain(Swatch::Filled, DATA, "Within the limit");
-    picture.explain(Swatch::Hatched, disk.past_tone(), "Past the limit");
+}
+
+/// The disk is above remote storage, and both share the ruler below them.
+fn draw_moving(picture: &mut Picture, model: &Model<'_>, axis: &Axis, area: Area) {
+    let (ruler, lanes) = area.split_bottom(RULER, 0.0);
+    let count = if axis.is_tiered { 2 } else { 1 };
+    let tier = |id, place| Tier::new(id, axis, lanes.row(place, count, gap::LARGE), pins::are_expected(model));
+    let disk = tier("disk", 0);
+    let remote = axis.is_tiered.then(|| tier("remote", 1));
+    draw_tiers(picture, model, axis, &disk, remote.as_ref());
+    picture.add(draw_ruler(axis, &disk, ruler));
+    picture.explain(Swatch::Hatched, Tone::Accent, "Past the limit");
 }
 
 fn draw_tiers(picture: &mut Picture, model: &Model<'_>, axis: &Axis, disk: &Tier<'_>, remote: Option<&Tier<'_>>) {
@@ -101,14 +99,14 @@ fn draw_tiers(picture: &mut Picture, model: &Model<'_>, axis: &Axis, disk: &Tier
         Some(remote) => {
             let names = ["Remote storage", "copies of closed segments", "Remote"];
             remote.draw_lane(picture, names, log.remote_segments.len(), &model.id());
-            disk.draw_gone(picture, local.checked_sub(1).map(|last| ("Removed from the disk", 0, last)), Tone::Dim);
+            disk.draw_gone(picture, local.checked_sub(1).map(|last| ("Removed from the disk", 0, last)));
             if deleted.is_some() {
-                remote.draw_gone(picture, deleted, Tone::Bad);
+                remote.draw_gone(picture, deleted);
             }
             let on_disk = |base: u64| Some(disk.boxes.iter().find(|(span, _)| span.base_offset == base)?.1.center());
             remote.draw_segments(picture, on_disk);
         }
-        None => disk.draw_gone(picture, deleted, Tone::Bad),
+        None => disk.draw_gone(picture, deleted),
     }
     disk.draw_segments(picture, |_| None);
 

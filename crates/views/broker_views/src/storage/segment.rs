@@ -1,7 +1,8 @@
-//! Draws a segment as a box (card) that shows its state and its index files.
+//! Draws a segment as a lane that shows its state and its index files.
 
 use engine::log_view::SegmentView;
-use picture::{Area, Icon, Item, Part, Picture, Shade, Text, Tone, marks};
+use parts::lane;
+use picture::{Area, Icon, Item, Part, Picture, Shade, Text, Tone};
 use units::{bytes, count, grouped};
 use viewkit::{Font, font_size, gap, logs};
 
@@ -49,7 +50,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, are
 pub fn badge(segment: &SegmentView, row: Area, wordings: &[&str]) -> [Part; 2] {
     let at = row.at(0.0, 0.5);
     let tone = state_of(segment).2;
-    let icon = Part::icon(if segment.is_active { Icon::Key(0) } else { Icon::Lock }, at.offset(5.0, 0.0), 11.0, tone);
+    let icon = Part::icon(if segment.is_active { Icon::Arrow } else { Icon::Lock }, at.offset(5.0, 0.0), 11.0, tone);
     [icon, line(at.offset(15.0, 0.0), wordings, Font::SMALL_BOLD, row.width - 12.0).tone(tone).into()]
 }
 
@@ -61,9 +62,8 @@ pub fn state_of(segment: &SegmentView) -> (&'static str, &'static str, Tone) {
 /// Returns a segment's frame, without text.
 pub fn card(model: &Model<'_>, segment: &SegmentView, area: Area, role: Role) -> Item {
     let (tone, body) = match role {
-        Role::Chosen(_) => (SEARCH, marks::tinted_card(area, SEARCH).stroke(SEARCH, 1.75)),
-        Role::Plain if segment.is_active => (ACTIVE, marks::card(area).stroke(ACTIVE.shade(Shade::Vivid), 1.75)),
-        _ => (Tone::Ink, marks::card(area)),
+        Role::Chosen(_) => (SEARCH, lane::track(area, lane::State::Selected).stroke(SEARCH, 1.75)),
+        _ => (Tone::Ink, lane::track(area, lane::State::Plain)),
     };
     let (word, state, state_tone) = state_of(segment);
     let id = format!("segment:{}", segment.base_offset);
@@ -85,8 +85,8 @@ fn contents(segment: &SegmentView) -> String {
 pub fn caption(model: &Model<'_>, segment: &SegmentView, bar: Area) -> Text {
     let first = grouped(segment.base_offset);
     let wordings = match segment.last_offset {
-        // Without the `indexes` layer, show only names and sizes, like a directory listing.
-        Some(_) if !model.input.subject.shows("indexes") => vec![bytes(segment.size_bytes)],
+        // A lesson's step may ask which segment has an offset, so it shows a plain directory listing.
+        Some(_) if model.is_in_lesson() && !model.input.subject.shows("indexes") => vec![bytes(segment.size_bytes)],
         Some(last) => vec![contents(segment), format!("{first} to {}", grouped(last)), format!("from {first}")],
         None => vec![contents(segment)],
     };
@@ -106,7 +106,7 @@ pub fn endings_width(segment: &SegmentView) -> f32 {
 /// Draws the extensions of the index files on one line. If space is short, only the index used by the lookup is shown.
 pub fn name_files(picture: &mut Picture, segment: &SegmentView, mut room: Area, role: Role) {
     if segment.is_active && segment.aborted.is_empty() {
-        logs::keep_name(picture, "txnindex", room, Tone::Bad);
+        logs::keep_name(picture, "txnindex", room, Tone::Ink);
     }
     let names_all = role == Role::Plain || endings_width(segment) - gap::TIGHT <= room.width;
     let has_entries = room.width >= ENTRIES_MIN;
@@ -121,14 +121,14 @@ pub fn name_files(picture: &mut Picture, segment: &SegmentView, mut room: Area, 
         }
         let area;
         (area, room) = room.split_right(name.width() + 8.0, gap::TIGHT);
-        let tone = if ending == "txnindex" { Tone::Bad } else { SEARCH };
+        let tone = if role == Role::Plain { Tone::Ink } else { SEARCH };
         let item = Item::new(format!("{ending}:{}", segment.base_offset)).named(ending, tone);
         let item =
             item.label(format!(".{ending} file with {entries}")).inside(format!("segment:{}", segment.base_offset));
         let (fill, ink) = match role {
             // A lookup by time needs the offset index too.
             Role::Chosen(used) if used == ending || ending == "index" => (tone.shade(Shade::Text), Tone::Panel),
-            Role::Plain => (tone.shade(Shade::Wash), tone),
+            Role::Plain => (Tone::Panel.into(), tone),
             _ => (Tone::Ink.shade(Shade::Trace), Tone::Dim),
         };
         let name = Text { at: area.center(), ..name.tone(ink) };

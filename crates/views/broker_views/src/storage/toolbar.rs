@@ -1,5 +1,7 @@
 //! The row above each picture of the storage view: the replica's name and the controls.
 
+use parts::frame::{Frame, PADDING};
+use parts::tag;
 use picture::{Action, Area, Control, ControlKind, Item, Picture, Size, Tone, ViewChange};
 use units::count;
 use viewkit::{Find, Font, Press, font_size, gap, logs};
@@ -16,7 +18,9 @@ const GAP: f32 = 3.0;
 const HOST_WIDTH: f32 = 80.0;
 /// The least height at which a compared run has a second row for its controls.
 const TWO_ROWS_FROM: f32 = 280.0;
-const TITLE: Font = Font::bold(font_size::HEADING);
+const FRAME_FROM: f32 = 240.0;
+/// The height of the partition's tag.
+const TAG: f32 = 22.0;
 
 pub struct Toolbar {
     /// The picture selector. If it has no room, neither have the tools.
@@ -32,9 +36,13 @@ pub struct Toolbar {
 
 impl Toolbar {
     pub fn new(model: &Model<'_>, size: Size) -> Toolbar {
-        let (first, rest) = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, 1.0).split_top(ROW, GAP);
+        let inner = match frame(size) {
+            Some(frame) => frame.inset(PADDING, 6.0),
+            None => size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, 1.0),
+        };
+        let (first, rest) = inner.split_top(ROW, GAP);
         let tools = tools(model);
-        let name_width = (TITLE.width(&model.name) + 24.0).max(100.0);
+        let name_width = (tag::width(&model.name, TAG) + 24.0).max(100.0);
         let needed: f32 = tools.iter().chain([&pictures(model)]).map(|it| it.natural_width() + gap::LARGE).sum();
         let is_wrapped = needed + name_width > first.width;
 
@@ -48,13 +56,16 @@ impl Toolbar {
 
     /// Draws the controls and the title, and returns the area below them.
     pub fn draw(mut self, picture: &mut Picture, model: &Model<'_>) -> Area {
+        if let Some(area) = frame(picture.size) {
+            picture.add(Item::new("directory").with(Frame::default().outline(area)));
+        }
         if let Some(pictures) = self.pictures {
             logs::place_right(picture, &mut self.first, 40.0, pictures);
         }
 
         // The leftmost control needs no gap before it. If the name is too long for the first row, the tools give way.
         let mut row = self.second.unwrap_or(self.first).split_left(-9.0, 0.0).1;
-        let is_cramped = self.first.width < TITLE.width(&model.title());
+        let is_cramped = self.first.width < tag::width(&model.title(), TAG);
         let keep = if is_cramped { self.name_width } else { 1.0 };
         self.tools.into_iter().for_each(|tool| logs::place_right(picture, &mut row, keep, tool));
 
@@ -71,10 +82,15 @@ impl Toolbar {
     }
 }
 
-/// Draws the partition's name, followed by its directory, broker and size if they fit.
+/// The place of the broker's frame, which a small picture has no room for.
+fn frame(size: Size) -> Option<Area> {
+    (!size.is_narrow() && size.height >= FRAME_FROM).then(|| size.area().inset(12.0, 3.0))
+}
+
+/// Draws the partition's tag, followed by its directory, broker and size if they fit.
 pub fn title(model: &Model<'_>, area: Area) -> Item {
-    let name = TITLE.left(area, &[model.title()]);
-    let rest = area.split_left(name.width(), gap::SMALL).1;
+    let (left, rest) = area.split_left(tag::width(&model.title(), TAG).min(area.width), gap::MEDIUM);
+    let name = tag::parts(Area::around(left.center(), left.width, TAG), &model.title(), tag::State::Plain);
     // The slash makes it a path, and not a second name of the partition.
     let directory = if model.title() == model.name { String::new() } else { format!("{}/", model.name) };
     let directory = line(rest.at(0.0, 0.5), &[&directory], Font::mono(font_size::SMALL), rest.width).dim();
@@ -84,7 +100,7 @@ pub fn title(model: &Model<'_>, area: Area) -> Item {
     let whole = format!("{host}: {records} in {}", count(model.log.segments.len(), "segment"));
     let has_size = model.query != Query::Files && model.log.remote_segments.is_empty();
     let detail = note(rest.at(0.0, 0.5), &[&whole, &host][usize::from(!has_size)..], rest.width);
-    let item = Item::new(model.id()).with(name).with(directory).with(detail).named(model.id(), Tone::Ink);
+    let item = Item::new(model.id()).with_all(name).with(directory).with(detail).named(model.id(), Tone::Ink);
     item.label(format!("Partition {} {whole}", model.name))
 }
 

@@ -4,13 +4,13 @@ use picture::{Area, Item, Point, Text, Tone, point};
 use viewkit::{Font, shapes};
 
 /// The color of a lookup and of what it finds.
-pub const SEARCH: Tone = Tone::Series(8);
-/// The color of stored records.
-pub const DATA: Tone = Tone::Series(0);
+pub const SEARCH: Tone = Tone::Accent;
+/// The color of records whose keys are not drawn.
+pub const DATA: Tone = Tone::Dim;
 /// The color of the active segment.
-pub const ACTIVE: Tone = Tone::Good;
+pub const ACTIVE: Tone = Tone::Ink;
 /// The height of a consumer's pin.
-pub const PIN: f32 = 20.0;
+pub const PIN: f32 = parts::bookmark::SMALL.height;
 /// The height of a line that counts what is left out.
 pub const NOTE: f32 = 18.0;
 

@@ -128,7 +128,7 @@ fn copy(
 ) -> Item {
     let partition = &log.partition;
     let stored = flow.run.audit.record_at(partition, offset, flow.run.timeline().evidence());
-    let stored = stored.filter(|record| !flow::records::is_placeholder(record));
+    let stored = stored.filter(|record| !viewkit::logs::is_placeholder(record));
     let unknown = || Record { key: vec![offset.to_string(), String::new()], ..Record::new("", KeyStyle::KEYLESS) };
     let mut tile = stored.as_ref().map_or_else(unknown, |record| flow::records::tile(flow, record));
     let fate = log.fate_at(offset).unwrap_or(Fate::Unread);

@@ -2,6 +2,7 @@
 
 use analysis::groups::Member;
 use messages::tr;
+use messages::trn;
 use parts::Face;
 use parts::client::State;
 use picture::{Area, Item, ItemId, Picture, Tone};
@@ -15,13 +16,20 @@ use crate::folding;
 
 /// The most members that are drawn. The others are counted.
 const DRAWN_MAX: usize = 48;
+/// With more members, the title gives their number.
+const COUNTED_FROM: usize = 12;
 
 /// The group with its members, which have no tags yet.
 pub fn group(model: &Model<'_>, is_only: bool) -> Group {
     let name = model.roster.group;
     let id = ItemId::group(name).to_string();
     let (mut item, mut frame) = groups::frame(model.input, Item::new(&id).named(&id, Tone::Ink), name, is_only, false);
+    let count = model.members.len();
+    let size = (count > COUNTED_FROM).then(|| trn!(consumers = count, "{consumers} consumer", "{consumers} consumers"));
     frame.note = barrier::note(model).or(frame.note);
+    if let Some(size) = size.filter(|_| frame.note.as_ref().is_none_or(|note| note.tone == Tone::Dim)) {
+        frame.note = Some(parts::Status::new(size, Tone::Dim));
+    }
     if !is_only || coordinator::height(model) == 0.0 {
         item = item.named("coordinator", Tone::Ink);
     }

@@ -47,18 +47,23 @@ fn topics(model: &Model<'_>) -> Vec<AssignedTopic> {
     let mut topics = Vec::new();
     for rows in model.ledger.rows.chunk_by(|one, next| one.partition.topic == next.partition.topic) {
         let name = &*rows[0].partition.topic;
-        let id = ItemId::topic(name).to_string();
-        let partitions = rows.iter().filter(|row| row.exists).count();
-        let count = trn!(partitions, "{partitions} partition", "{partitions} partitions");
-        let label = tr!("{label}: {value}", label = tr!("Topic {topic}", topic = name), value = count);
+        let (item, frame) = topic_frame(name, rows.iter().filter(|row| row.exists).count());
         topics.push(AssignedTopic {
-            item: Item::new(&id).named(&id, Tone::Ink).label(label),
-            frame: Frame::new(name, Some(Status::new(tr!("topic" as "after a name"), Tone::Dim))),
+            item,
+            frame,
             partition_count: rows[rows.len() - 1].partition.partition as usize + 1,
             capacity: model.capacity(|partition| *partition.topic == *name),
         });
     }
     topics
+}
+
+pub fn topic_frame(name: &str, partitions: usize) -> (Item, Frame) {
+    let id = ItemId::topic(name).to_string();
+    let count = trn!(partitions, "{partitions} partition", "{partitions} partitions");
+    let label = tr!("{label}: {value}", label = tr!("Topic {topic}", topic = name), value = count);
+    let note = Status::new(tr!("topic" as "after a name"), Tone::Dim);
+    (Item::new(&id).named(&id, Tone::Ink).label(label), Frame::new(name, Some(note)))
 }
 
 /// Gives each member its tags, whose ids start with `kind`. Returns those that stand with no member.

@@ -2,7 +2,7 @@
 
 use engine::NodeId;
 use engine::transaction::MarkerKind;
-use picture::{Action, Area, Color, Dash, Icon, Item, Part, Picture, Shade, Tone, ViewChange, marks, point};
+use picture::{Action, Area, Color, Dash, Icon, Item, Part, Picture, Shade, Tone, ViewChange, point};
 use viewkit::Font;
 
 use super::Diagram;
@@ -136,7 +136,11 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
         let parts = if !view.markers.is_empty()
             && let Some(marker) = view.end
         {
-            marks::marker(head, MARKER_RADIUS, marker == MarkerKind::Commit)
+            parts::record::marker(
+                picture::Area::around(head, 2.0 * MARKER_RADIUS - 2.0, 2.0 * MARKER_RADIUS - 2.0),
+                marker == MarkerKind::Commit,
+            )
+            .to_vec()
         } else {
             vec![Part::circle(head, 5.5).fill(message.tone).stroke(Tone::Panel, 1.5)]
         };

@@ -1,11 +1,10 @@
 //! One log as a row of slots, one for each offset, that ends with the slot of the next record.
 
-use std::collections::BTreeSet;
+use super::RecordIds;
 use std::ops::Range;
 
 use audit::Harm;
 use engine::Time;
-use engine::event::{Record, RecordId};
 use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
 use messages::{tr, trn};
@@ -73,22 +72,6 @@ pub struct Lane<'a> {
     pub has_next: bool,
     /// An offset that must not scroll out, because its record's card is open. Later offsets are counted instead.
     pub kept: Option<u64>,
-}
-
-/// Hands out item ids. A record keeps one id from `send()` to the log; a duplicate of it gets another.
-#[derive(Debug, Default)]
-pub struct RecordIds(BTreeSet<RecordId>, usize);
-
-impl RecordIds {
-    /// The id for a chip of this record.
-    pub fn claim(&mut self, record: &Record) -> String {
-        let id = format!("record:{}.{}", record.id.producer, record.id.number);
-        if self.0.insert(record.id) {
-            return id;
-        }
-        self.1 += 1;
-        format!("{id}#{}", self.1)
-    }
 }
 
 /// The width at 12 px of the longest key in a sample of the run.

@@ -14,7 +14,7 @@ use crate::{Font, Input, gap, logs};
 pub const STRIP_HEIGHT: f32 = 52.0;
 /// A narrower strip has no room for its chip.
 const CHIP_FROM: f32 = 520.0;
-const CHIP: f32 = 84.0;
+const CHIP: f32 = 104.0;
 const ARROW: f32 = 26.0;
 const WIDTH_MAX: f32 = 860.0;
 

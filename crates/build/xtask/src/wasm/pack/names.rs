@@ -16,10 +16,17 @@ const LESSON_PARTS: [&str; 8] =
 const TOOL_PARTS: [&str; 5] = ["tools", "labs", "failures", "logs", "api"];
 
 /// The views that share the crate `flow` with `topic`.
-const FLOW_VIEWS: [&str; 4] = ["transaction", "pipeline", "consumer", "group"];
+const FLOW_VIEWS: [&str; 3] = ["transaction", "pipeline", "consumer"];
+/// The views that share only the crate `world` with those.
+const WORLD_VIEWS: [&str; 4] = ["group", "timeline", "replication", "cluster"];
 
 /// The pack for a module of this size that these parts use.
 pub fn pack_of(users: &BTreeSet<&str>, bytes: u64) -> String {
+    let groups = [&FLOW_VIEWS[..], &WORLD_VIEWS, &TOOL_PARTS, &["topic", "overview"]];
+    let is_only_in_worlds = users.iter().all(|part| groups.iter().any(|group| group.contains(part)));
+    if is_only_in_worlds && users.contains("topic") && WORLD_VIEWS.iter().any(|view| users.contains(view)) {
+        return "world".to_owned();
+    }
     if users.contains("topic") && FLOW_VIEWS.iter().any(|view| users.contains(view)) {
         // These views take nothing that `topic` shares only with other views.
         let name = pack_of(&(users - &BTreeSet::from(FLOW_VIEWS)), bytes);
@@ -30,7 +37,7 @@ pub fn pack_of(users: &BTreeSet<&str>, bytes: u64) -> String {
 
     // These views are the largest, so they must not load a pack of odds and ends for the little that they share with it.
     let is_odds_and_ends = ["simulator-extras", "simulator-group", "incident-extras", "views-shared"].contains(&name);
-    if is_odds_and_ends && FLOW_VIEWS.iter().any(|view| *view != "group" && users.contains(view)) {
+    if is_odds_and_ends && FLOW_VIEWS.iter().any(|view| users.contains(view)) {
         return "simulator".to_owned();
     }
     spare_figures(name, users).to_owned()

@@ -3,7 +3,6 @@
 //! Follows `ConsumerCoordinator.poll`, `AbstractCoordinator.joinGroupIfNeeded`, `onJoinPrepare` and `onJoinComplete` of
 //! Kafka 4.3.1. Nothing here blocks: a step that needs a callback or a response resumes in a later pass.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::client::Assignor;
@@ -415,7 +414,7 @@ impl Classic {
             self.end_join();
             return;
         }
-        let assigned = BTreeSet::from_iter(assigned);
+        let assigned = ordering::set(assigned);
         let owned = subscriptions.owned();
         let is_new = |partition: &&TopicPartition| !subscriptions.partitions.contains_key(partition);
         let added = assigned.iter().filter(is_new).cloned().collect();

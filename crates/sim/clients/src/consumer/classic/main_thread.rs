@@ -15,7 +15,6 @@
 
 mod leaving;
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -176,7 +175,7 @@ impl Classic {
         self.reported = (self.generation, Rc::clone(&self.member));
         self.remember_assignment(&assigned);
         self.rebalance.rejoins = false;
-        let mut added = BTreeSet::from_iter(assigned);
+        let mut added = ordering::set(assigned);
         let mut revoked = if self.is_cooperative { context.thread.granted(context.subscriptions) } else { Vec::new() };
         revoked.retain(|partition| !added.remove(partition));
         let added = added.into_iter().collect();

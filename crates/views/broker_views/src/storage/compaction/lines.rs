@@ -2,7 +2,7 @@
 
 use picture::{Area, Item, Picture, Tone, point};
 use units::{count, grouped};
-use viewkit::{Font, buttons, font_size, gap, logs};
+use viewkit::{Font, buttons, gap, logs};
 
 use super::log::{self, Grid};
 use super::zones;
@@ -12,9 +12,11 @@ use crate::storage::widgets::note;
 use analysis::storage::slots::{self, Slot};
 
 const OFFSETS_MAX: u64 = 48;
-const PITCH: (f32, f32) = (23.0, 260.0);
+/// How much wider than its text a column grows in a wide picture.
+const GROWTH_MAX: f32 = 2.0;
+const PITCH: (f32, f32) = (34.0, 260.0);
 /// The width of the label above an empty active segment.
-const ACTIVE_WIDTH: f32 = 48.0;
+const ACTIVE_WIDTH: f32 = 72.0;
 
 pub struct Lines {
     slots: Vec<Slot>,
@@ -38,11 +40,12 @@ impl Lines {
         let final_end = logs::Topic::new(model.run, &model.log.topic).log(model.log.partition).final_end;
         let mut widths: Vec<f32> = slots.iter().map(width).collect();
         let columns = (final_end.max(end) - start).min(OFFSETS_MAX) as usize + 1;
-        let widest = widths.iter().copied().fold(ACTIVE_WIDTH, f32::max);
+        let widest = widths.iter().copied().fold(PITCH.0, f32::max);
         // If the user can send records, add columns four at a time, so that the layout does not shift on every send.
         let padded = if buttons::has_any(subject) { columns.next_multiple_of(4).max(8) } else { columns };
         if widest * padded as f32 <= room {
             widths = vec![widest; padded];
+            widths[padded - 1] += (room - widest * padded as f32).min(ACTIVE_WIDTH - widest).max(0.0);
         } else {
             // Assume that future records are as wide as the last record.
             widths.resize(columns - 1, widths.last().copied().unwrap_or(PITCH.0));
@@ -94,7 +97,12 @@ impl Lines {
         for (line, ends) in self.breaks.windows(2).enumerate() {
             let first = self.start + ends[0] as u64;
             let widths = &self.widths[ends[0]..ends[1]];
-            let area = Area::new(room.x, y + band, room.width.min(widths.len() as f32 * PITCH.1), height - gap::SMALL);
+            let area = Area::new(
+                room.x,
+                y + band,
+                room.width.min(widths.iter().map(|width| width.max(PITCH.0 * 2.0) * GROWTH_MAX).sum()),
+                height - gap::SMALL,
+            );
             let grid = Grid { area, first, is_continued: line > 0, has_arcs: self.count() == 1, widths };
             zones::draw(picture, model, grid, (band > 0.0).then_some(y));
             log::draw_segments(picture, model, grid);
@@ -119,7 +127,7 @@ impl Lines {
         };
         let mut item = Item::new("older").with(note(row.at(0.0, 0.4), &[&*words, gap], row.width));
         let older = self.slots.iter().take_while(|slot| slot.offset < self.start);
-        item.names.extend(older.flat_map(|slot| log::record(model, slot, row, font_size::SMALL, false).names));
+        item.names.extend(older.flat_map(|slot| log::record(model, slot, row, false).names));
         Item { label: (self.hidden(model) > 0).then_some(words), ..item.omitting(self.hidden(model), "offset") }
     }
 }

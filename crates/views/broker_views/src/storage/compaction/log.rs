@@ -1,18 +1,21 @@
-//! Draws a compacted log, with a box (card) for each segment and a column for each offset.
+//! Draws a compacted log, with a lane for each segment and a column for each offset.
 
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone, curve, marks, point};
+use parts::record::{self, LARGE_FROM, Record as Tile, State, VALUE_FROM};
+use parts::{lane, wire};
+use picture::Icon;
+use picture::marks::KeyStyle;
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone, curve, point};
 use units::grouped;
-use viewkit::{Font, font_size, logs};
+use viewkit::{Font, logs};
 
 use crate::storage::model::Model;
 use crate::storage::segment;
-use crate::storage::widgets::{ACTIVE, line};
 use analysis::storage::slots::{Content, Slot};
 
 /// The height of a segment's title, and of the line of offsets.
 const TITLE: f32 = 24.0;
-const NUMBERS: f32 = 22.0;
+const NUMBERS: f32 = 14.0;
 /// The minimum margin on each side of a record.
 pub const MARGIN: f32 = 3.5;
 
@@ -56,12 +59,14 @@ impl Grid<'_> {
         Area::new(x(first), self.area.y, x(end) - x(first), self.area.height)
     }
 
-    /// Returns the area of the record at an offset, leaving space for arrows above it.
+    /// The area of the record at an offset. The arrows run below it.
     pub fn chip(&self, offset: u64) -> Area {
-        let column = self.span(offset, offset + 1);
-        let room = column.split_top(TITLE, 0.0).1.split_bottom(NUMBERS, 0.0).1;
-        let height = (room.height * if self.has_arcs { 0.62 } else { 1.0 }).clamp(32.0, 88.0);
-        room.split_bottom(height, 0.0).0.inset((MARGIN + self.spare() * 0.2).min(9.0), 0.0)
+        let room = self.span(offset, offset + 1).split_top(TITLE + NUMBERS, 0.0).1.split_bottom(6.0, 0.0).1;
+        let is_large = self.widths.iter().all(|width| self.spare() >= width / 2.0);
+        let share = if self.has_arcs { 0.66 } else { 1.0 };
+        let height =
+            (room.height * share).clamp(VALUE_FROM, if is_large { LARGE_FROM - 4.0 } else { VALUE_FROM + 4.0 });
+        Area { height, ..room }.inset((MARGIN + self.spare() * 0.2).min(9.0), 0.0)
     }
 }
 
@@ -74,32 +79,27 @@ pub fn draw_segments(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>) {
         let (word, name, tone) = segment::state_of(segment);
         let area = grid.span(base, end).inset(1.25, 0.0);
         let title = format!("{word} segment");
-        let body = Part::rect(area, 8.0).fill(Tone::Panel);
-        let body =
-            if segment.is_active { body.stroke(tone.shade(Shade::Vivid), 1.75) } else { body.stroke(Tone::Faint, 1.0) };
+        let body = lane::track(area, lane::State::Plain);
         let is_continued = grid.is_continued && base < grid.first;
         let wordings = if is_continued { ["The segment continues", "Continued"] } else { [&*title, word] };
-        let badge = segment::badge(segment, Area { height: TITLE, ..area.inset(6.0, 0.0) }, &wordings);
+        let badge = segment::badge(segment, Area { height: TITLE, ..area.inset(10.0, 0.0) }, &wordings);
         let item = Item::new(grid.id(format!("segment:{base}"), base)).with(body).with_all(badge);
         picture.add(item.named(name, tone).label(format!("{title} {base}")).inside(model.id()));
     }
     if (grid.first..grid.end()).contains(&end) {
-        let word = line(grid.chip(end).center(), &["Next"], Font::SMALL, grid.chip(end).width);
-        picture.add(Item::new("next").with(word.middle().tone(ACTIVE)));
+        picture.add(Item::new("next").with(Part::circle(grid.chip(end).center(), 2.5).fill(Tone::Wire)));
     }
 }
 
 pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, slots: &[Slot]) {
-    let is_large = grid.chip(grid.first).height >= 50.0 && grid.widths.iter().all(|it| grid.spare() >= it / 2.0);
-    let size = if is_large { font_size::TITLE } else { font_size::SMALL };
     for (place, slot) in slots.iter().enumerate().filter(|(_, slot)| (grid.first..grid.end()).contains(&slot.offset)) {
         let offset = slot.offset;
         let area = grid.chip(slot.offset);
-        let number = Font::SMALL.text(area.at(0.5, 1.0).offset(0.0, NUMBERS / 2.0), grouped(offset));
+        let number = Font::SMALL.text(area.at(0.5, 0.0).offset(0.0, -NUMBERS / 2.0 - 1.0), grouped(offset));
         picture.add(Item::new(format!("number:{offset}")).with(number.dim().middle()));
         // A gap keeps the color of its key only while a later record still has that key.
         let is_key_stored = slots[place..].iter().any(|other| !other.is_gap() && other.key() == slot.key());
-        let item = record(model, slot, area, size, is_key_stored);
+        let item = record(model, slot, area, is_key_stored);
         picture.add(item.named(format!("offset:{offset}"), Tone::Ink).inside(model.id()));
         let newer = slots[place + 1..].iter().find(|other| other.key().is_some() && other.key() == slot.key());
         let is_replaced = slot.is_gap() && is_key_stored && offset >= model.log.log_start_offset;
@@ -116,47 +116,40 @@ pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, slot
 }
 
 /// Draws a record with its key above its value, or a gap if the record was removed.
-pub fn record(model: &Model<'_>, slot: &Slot, area: Area, size: f32, is_key_stored: bool) -> Item {
+pub fn record(model: &Model<'_>, slot: &Slot, area: Area, is_key_stored: bool) -> Item {
     let offset = slot.offset;
-    let tone = model.run.keys.of(slot.key()).tone;
-    let body = Part::rect(area, 6.0);
+    let style = model.run.keys.of(slot.key());
+    let tone = style.tone;
     let key = logs::key_label(slot.key());
     let value = slot.value();
     // Show a numeric value as "=5", because a bare number could be mistaken for an offset.
     let marked = if value.parse::<i64>().is_ok() { format!("={value}") } else { value.to_owned() };
-    let upper = Font::bold(size).fit(area.at(0.5, 0.27), &[key], area.width - 2.0).middle();
-    let lower = Font::sans(size).fit(area.at(0.5, 0.73), &[&*marked, value], area.width - 2.0).middle();
+    let tile = Tile { value: vec![marked, value.to_owned()], ..Tile::new(key, style) };
 
     // A gap stays in place. Anything that is stored drops in from above, and falls out when it is removed.
     let item = Item::new(format!("record:{offset}")).named(format!("record:{offset}"), tone);
     let item = item.of_record(picture::RecordPlace::new(&model.name, offset));
     let item = match &slot.content {
         Content::Gap(known) => {
-            let outline = body.stroke(if is_key_stored { tone } else { Tone::Dim }.shade(Shade::Soft), 1.25);
-
             // A user who has erased a key must find no trace of it.
             let is_erased = !is_key_stored && model.has_buttons();
-            let words = [upper, lower].map(|words| words.tone(Tone::Faint));
+            let outline =
+                Tile { style: if is_key_stored { style } else { KeyStyle::KEYLESS }, ..tile }.in_state(State::Outline);
             return Item { id: format!("gap:{offset}"), ..item }
-                .with(outline.dash(Dash::Dashed))
-                .with_all(if known.is_some() && !is_erased { words.into() } else { Vec::new() })
+                .with_all(if known.is_some() && !is_erased { outline.parts(area) } else { lane::gone(area, &[]) })
                 .named("gap", Tone::Dim)
                 .label(format!("Offset {offset}: removed"));
         }
-        Content::Opaque => item.with(body.fill(tone.shade(Shade::Tint))).label(format!("Offset {offset}: a record")),
+        Content::Opaque => item.with_all(Tile::new("", style).parts(area)).label(format!("Offset {offset}: a record")),
         Content::Marker(kind) => {
-            let marker = marks::marker(area.center(), (area.width / 2.0).min(14.0), *kind == MarkerKind::Commit);
+            let marker = record::marker(area, *kind == MarkerKind::Commit);
             item.with_all(marker).label(format!("Offset {offset}: transaction marker"))
         }
         Content::Record { .. } if slot.is_tombstone() => item
-            .with(body.fill(Tone::Dim).stroke(tone.shade(Shade::Vivid), 2.0))
-            .with_all([upper.tone(Tone::Panel), lower.tone(Tone::Panel)])
+            .with_all(Tile { sign: Some((Icon::Cross, Tone::Ink)), ..tile }.in_state(State::Pale).parts(area))
             .named("tombstone", Tone::Dim)
             .label(format!("Offset {offset}: tombstone for {key}")),
-        Content::Record { .. } => item
-            .with(body.fill(tone.shade(Shade::Tint)).stroke(tone.shade(Shade::Vivid), 1.25))
-            .with_all([upper.tone(tone), lower])
-            .label(format!("Offset {offset}: {key} = {value}")),
+        Content::Record { .. } => item.with_all(tile.parts(area)).label(format!("Offset {offset}: {key} = {value}")),
     };
     let item = item.named(ItemId::key(key), tone).floating();
     item.enters_from(area.center().offset(0.0, -60.0)).exits_along([area.center().offset(0.0, area.height + 70.0)])
@@ -164,11 +157,11 @@ pub fn record(model: &Model<'_>, slot: &Slot, area: Area, size: f32, is_key_stor
 
 /// Draws an arrow from a removed record to the next record with the same key.
 fn arc(model: &Model<'_>, grid: Grid<'_>, from: &Slot, to: &Slot) -> Item {
-    let start = grid.chip(from.offset).at(0.65, 0.0).offset(0.0, -1.0);
-    let end = grid.chip(to.offset).at(0.35, 0.0).offset(0.0, -3.0);
-    let room = (start.y - grid.area.y - TITLE).max(4.0);
-    let top = start.y - room * (0.6 + 0.2 * (to.offset - from.offset) as f32).min(1.3);
-    let way = curve([start, point(start.toward(end, 0.15).x, top), point(start.toward(end, 0.85).x, top), end]);
-    let color = model.run.keys.of(from.key()).tone.shade(Shade::Vivid);
-    Item::new(format!("arc:{}", from.offset)).with(Part::arrow(way, color, 1.5)).cause()
+    let start = grid.chip(from.offset).at(0.65, 1.0).offset(0.0, 2.0);
+    let end = grid.chip(to.offset).at(0.35, 1.0).offset(0.0, 3.0);
+    let room = (grid.area.bottom() - start.y - 2.0).max(4.0);
+    let low = start.y + room * (0.6 + 0.2 * (to.offset - from.offset) as f32).min(1.25);
+    let way = curve([start, point(start.toward(end, 0.15).x, low), point(start.toward(end, 0.85).x, low), end]);
+    let color = model.run.keys.of(from.key()).tone.shade(Shade::Edge);
+    Item::new(format!("arc:{}", from.offset)).with_all(wire::moving(way, color)).cause()
 }

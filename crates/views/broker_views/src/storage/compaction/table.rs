@@ -1,12 +1,13 @@
 //! Draws a key-value table, which shows either the latest values in the log or the values that a consumer has read.
 
+use parts::record::{Record as Tile, State};
 use std::collections::BTreeMap;
 
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone, marks};
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone};
 use viewkit::layout::Extent;
-use viewkit::{Font, Offers, font_size, gap, shapes};
+use viewkit::{Font, Offers, gap, shapes};
 
 use crate::storage::model::Model;
 use analysis::storage::slots::{self, Content, Received, Slot};
@@ -73,7 +74,7 @@ impl<'a> Table<'a> {
         let next = |(nth, key): (usize, &&str)| {
             let room = first.width - if nth < self.values.len() { MORE } else { 0.0 };
             let x = place.right() + gap::SMALL;
-            let width = (marks::pill_width(&self.words(key), text_size(first)) - 4.0).min(room);
+            let width = (Font::SMALL_BOLD.width(&self.words(key)) + 20.0).min(room);
             place = if x + width <= first.x + room {
                 Area { x, width, ..place }
             } else {
@@ -90,7 +91,7 @@ impl<'a> Table<'a> {
             return self.draw_rows(picture, model, first);
         }
 
-        // Without a row for each key, the table is a title followed by pills. A consumer's table also has a button.
+        // Without a row for each key, the table is a title followed by tiles. A consumer's table also has a button.
         let mut id = "latest";
         let mut label = LATEST.to_owned();
         let mut title = Font::SMALL_BOLD.left(first, &[latest_title(model)]);
@@ -110,13 +111,13 @@ impl<'a> Table<'a> {
             first.width = if is_below { first.width } else { rest.width };
         }
 
-        // The pills start after the title, or on the next line if the title has a line of its own.
+        // The tiles start after the title, or on the next line if the title has a line of its own.
         let mut last = Area { width: if is_below { first.width } else { title.width() }, ..first };
         picture.add(
             Item::new(id).with(Part::rect(area, 8.0)).with(title).named(id, Tone::Ink).label(label).inside(model.id()),
         );
 
-        // The keys that do not fit are counted after the last pill.
+        // The keys that do not fit are counted after the last tile.
         for (nth, (place, (key, (value, _)))) in
             self.places(first, last.width).into_iter().zip(&self.values).enumerate()
         {
@@ -125,11 +126,13 @@ impl<'a> Table<'a> {
                 return picture.add(shapes::omitted(&format!("{id}-more"), room, &[(self.values.len() - nth, "key")]));
             }
             let words = self.words(key);
-            let is_stale = self.stale.contains(key);
-            let tone =
-                if is_stale { Tone::Bad } else { value.map_or(Tone::Dim, |_| model.run.keys.of(Some(key)).tone) };
-            let pill = marks::pill(place.inset(0.0, 2.0), &words, text_size(first), tone, is_stale);
-            picture.add(Item::new(format!("{id}:{key}")).with_all(pill).label(words).inside(id));
+            let state = match value {
+                _ if self.stale.contains(key) => State::Lost,
+                Some(_) => State::Settled,
+                None => State::Outline,
+            };
+            let tile = Tile::new(&words, model.run.keys.of(Some(key))).in_state(state).parts(place.inset(0.0, 2.0));
+            picture.add(Item::new(format!("{id}:{key}")).with_all(tile).label(words).inside(id));
             last = place;
         }
     }
@@ -143,7 +146,7 @@ impl<'a> Table<'a> {
             for (column, words) in words.into_iter().enumerate() {
                 let cell = row.column(column, 3, 0.0).inset(1.0, 1.0);
                 let words = Font::BODY_BOLD.text(cell.center(), words).middle().tone(tone);
-                item = item.with(Part::rect(cell, 4.0).fill(tone.shade(Shade::Tint))).with(words.fit(cell.width - 4.0));
+                item = item.with(Part::rect(cell, 4.0).fill(tone.shade(Shade::Wash))).with(words.fit(cell.width - 4.0));
             }
             item
         };
@@ -160,8 +163,4 @@ impl<'a> Table<'a> {
 
 fn latest_title(model: &Model<'_>) -> &'static str {
     if model.input.size.is_narrow() { "Latest" } else { LATEST }
-}
-
-fn text_size(line: Area) -> f32 {
-    if line.width >= 800.0 { font_size::LARGE } else { font_size::SMALL }
 }

@@ -1,12 +1,13 @@
-//! Draws the band above a compacted log that divides it into zones: clean, dirty and not yet cleanable.
+//! Draws the brackets above a compacted log that divide it into zones: clean, dirty and not yet cleanable.
 
 use engine::event::DeleteReason;
-use picture::{Area, Item, Part, Picture, Shade, Tone};
+use picture::{Area, Item, Part, Picture, Tone};
 use viewkit::Font;
+use viewkit::shapes;
 
 use super::log::Grid;
 use crate::storage::model::Model;
-use crate::storage::widgets::{ACTIVE, line};
+use crate::storage::widgets::line;
 
 pub const HEIGHT: f32 = 22.0;
 
@@ -22,7 +23,7 @@ fn zones(model: &Model<'_>) -> Vec<Zone> {
         Some((_, DeleteReason::Time | DeleteReason::Size)) => "Deleted by retention",
         _ => "Below the log start offset",
     };
-    let deleted = ("deleted", log.log_start_offset, Tone::Bad, [deleted, "Deleted", ""]);
+    let deleted = ("deleted", log.log_start_offset, Tone::Dim, [deleted, "Deleted", ""]);
     if !model.has_policy("compact") {
         return vec![deleted, ("untouched", end, Tone::Dim, ["Not compacted", "", ""])];
     }
@@ -38,11 +39,11 @@ fn zones(model: &Model<'_>) -> Vec<Zone> {
     let cleanable = young.map_or(stable, |segment| segment.base_offset.min(stable));
     vec![
         deleted,
-        ("clean", log.clean_until.min(active), Tone::Accent, ["Clean tail: one record per key", "Clean tail", "Clean"]),
-        ("dirty", cleanable, Tone::Warn, ["Dirty head: waiting for the cleaner", "Dirty head", "Dirty"]),
+        ("clean", log.clean_until.min(active), Tone::Ink, ["Clean tail: one record per key", "Clean tail", "Clean"]),
+        ("dirty", cleanable, Tone::Accent, ["Dirty head: waiting for the cleaner", "Dirty head", "Dirty"]),
         ("young", stable, Tone::Dim, ["Within min.compaction.lag.ms", "Too new to clean", "New"]),
-        ("lso", active, Tone::Bad, ["Past the last stable offset", "LSO", ""]),
-        ("untouched", end, ACTIVE, ["Active head: not compacted", "Active head", "Active"]),
+        ("lso", active, Tone::Warn, ["Past the last stable offset", "LSO", ""]),
+        ("untouched", end, Tone::Dim, ["Active head: not compacted", "Active head", "Active"]),
     ]
 }
 
@@ -54,8 +55,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, y: Option<
         next = end.max(first);
         let area = Area { y: y.unwrap_or(grid.area.y), height: HEIGHT, ..grid.span(first, next) }.inset(2.0, 0.0);
         let item = Item::new(grid.id(format!("zone:{name}"), first))
-            .with(Part::rect(area, 6.0).fill(tone.shade(Shade::Tint)))
-            .with(line(area.center(), &words, Font::SMALL_BOLD, area.width).middle().tone(tone))
+            .with(Part::line(shapes::bracket(area.x, area.right(), area.bottom() - 3.0, 5.0), tone, 1.5))
+            .with(line(area.center().offset(0.0, -3.0), &words, Font::SMALL_BOLD, area.width).middle().tone(tone))
             .named(name, tone);
         if area.width > 0.0 && y.is_some() {
             picture.add(item.label(format!("{}, from offset {first}", words[0])).inside(model.id()));

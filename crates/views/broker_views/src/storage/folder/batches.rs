@@ -3,15 +3,17 @@
 use engine::event::Codec;
 use engine::log_view::{BatchInSegment, SegmentView};
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone};
+use parts::lane;
+use parts::record::{self, Record as Tile};
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone};
 use units::{bytes, count};
 use viewkit::layout::Extent;
-use viewkit::{Font, font_size, logs};
+use viewkit::{Font, logs};
 
 use crate::storage::model::Model;
 use crate::storage::query::{Query, showing};
 use crate::storage::segment::caption;
-use crate::storage::widgets::{ACTIVE, DATA, line};
+use crate::storage::widgets::{DATA, line};
 
 const BATCHES_MAX: u64 = 40;
 /// The width reserved at the end of a segment's bar for the "Next" box, which marks the next write.
@@ -65,8 +67,10 @@ impl<'a> Bars<'a> {
         let all = || batches.iter().flatten();
         let has_frames = all().any(|batch| batch.count > 1 || batch.codec != Codec::None);
         let has_words = model.log.log_start_offset > 0 || all().any(|batch| !batch.records.is_empty());
-        let height =
-            Extent::new(18.0, if has_words { 38.0 } else { 28.0 } + if has_frames { TITLE + 3.0 } else { 0.0 });
+        let height = Extent::new(
+            18.0,
+            if has_words { record::VALUE_FROM + 2.0 } else { 28.0 } + if has_frames { TITLE + 3.0 } else { 0.0 },
+        );
         Bars { segments, batches, scale, capacity: limit.map(|limit| limit as f32 * scale), has_frames, height }
     }
 
@@ -90,8 +94,8 @@ impl<'a> Bars<'a> {
 
         // The background shows `segment.bytes`, if that fits in the picture.
         let capacity = Area { width: self.capacity.unwrap_or(0.0), ..bar };
-        let mut item = Item::new(format!("bytes:{}", segment.base_offset))
-            .with(Part::rect(capacity, 4.0).fill(Tone::Ink.shade(Shade::Wash)));
+        let mut item =
+            Item::new(format!("bytes:{}", segment.base_offset)).with(Part::rect(capacity, 8.0).fill(Tone::Panel));
 
         // If the batches are too narrow to draw, one bar stands for the whole segment.
         if self.batches[place].is_empty() {
@@ -102,8 +106,8 @@ impl<'a> Bars<'a> {
                 rest
             };
             item = item
-                .with(Part::rect(deleted, 4.0).fill(Tone::Bad.shade(Shade::Tint)))
-                .with(Part::rect(live, 4.0).fill(DATA.shade(Shade::Soft)))
+                .with(Part::hatch(deleted, 8.0, Tone::Wire))
+                .with(Part::rect(live, 8.0).fill(DATA.shade(Shade::Tint)))
                 .with(caption(model, segment, room));
         }
         picture.add(item);
@@ -117,9 +121,7 @@ impl<'a> Bars<'a> {
 
         // A dashed box marks where the next batch will be appended.
         if segment.is_active {
-            let word = Font::SMALL_BOLD.text(next.center(), "Next").middle().tone(ACTIVE);
-            picture
-                .add(Item::new("next").with(Part::rect(next, 4.0).stroke(ACTIVE, 1.25).dash(Dash::Dashed)).with(word));
+            picture.add(Item::new("next").with_all(lane::gone(next, &["Next"])));
         }
     }
 
@@ -140,7 +142,7 @@ impl<'a> Bars<'a> {
                 None => [whole, format!("Batch · {size}"), "Batch".to_owned()],
             };
             item = item
-                .with(frame.fill(DATA.shade(Shade::Wash)).stroke(DATA.shade(Shade::Vivid), 1.0))
+                .with(frame.fill(Tone::Panel).stroke(Tone::Wire, 1.0))
                 .with(line(title.center(), &wordings, Font::SMALL_BOLD, title.width - 4.0).middle());
             area = area.inset(3.5, 3.0).split_top(TITLE - 3.0, 0.0).1;
         }
@@ -176,32 +178,39 @@ fn number_width(batch: &BatchInSegment) -> f32 {
 fn records(model: &Model<'_>, batch: &BatchInSegment, (first, last): (u64, u64), area: Area) -> Item {
     let record = batch.records.iter().find(|(offset, _)| *offset == first && first == last).map(|(_, it)| it);
     let key = record.and_then(|record| logs::key_of(record));
-    let (fill, word) = match batch.control {
-        _ if last < model.log.log_start_offset => (Tone::Bad.shade(Shade::Tint), "deleted"),
-        Some((MarkerKind::Commit, _)) => (Tone::Good.shade(Shade::Soft), "commit"),
-        Some(_) => (Tone::Bad.shade(Shade::Soft), "abort"),
-        None => (DATA.shade(Shade::Soft), key.unwrap_or_default()),
+    let number = if first == last { first.to_string() } else { format!("{first}–{last}") };
+    let place = area.inset(1.0, 0.0);
+    let parts = match batch.control {
+        _ if last < model.log.log_start_offset => lane::gone(place, &[&format!("{number} deleted"), &number]),
+        Some((kind, _)) => marker(place, kind, &number),
+        None => {
+            // This picture is about offsets, so the offset comes first and the key second.
+            let pair = key.zip(record.and_then(|it| it.value.as_deref())).map(|(key, value)| format!("{key}={value}"));
+            let value = pair.into_iter().chain(key.map(str::to_owned)).chain([String::new()]).collect();
+            let mut style = model.run.keys.of(key);
+            style.sign.take_if(|_| place.width < record::BAR_BELOW);
+            Tile { key: vec![number, String::new()], value, ..Tile::new("", style) }.parts(place)
+        }
     };
-    let value = if key == Some(word) { record.and_then(|it| it.value.as_deref()) } else { None };
-    let pair = value.map(|it| format!("{word}={it}"));
-    let wordings = [pair.as_deref().unwrap_or(word), word];
-    let room = if area.height >= 30.0 { area.width - 2.0 } else { 0.0 };
-
-    // The offset is above the key, and is larger in a cell that has grown.
-    let is_large = area.height >= 60.0 && area.width >= 60.0;
-    let (font, spread) = if is_large { (Font::bold(font_size::TITLE), 11.0) } else { (Font::SMALL_BOLD, 7.5) };
-    let lower = line(area.center().offset(0.0, spread), &wordings, Font::SMALL, room);
-    let at = area.center().offset(0.0, if lower.width() > 0.0 { -spread } else { 0.0 });
-    let number = [if first == last { first.to_string() } else { format!("{first}–{last}") }];
-    let font = if font.width(&number[0]) <= area.width - 2.0 { font } else { Font::SMALL_BOLD };
     let mut item = Item::new(format!("offset:{first}"))
-        .with(Part::rect(area.inset(1.0, 0.0), 4.0).fill(fill))
-        .with(line(at, &number, font, area.width - 2.0).middle())
-        .with_all((room > 0.0).then(|| lower.middle()))
+        .with(Part::rect(place, 4.0))
+        .with_all(parts)
         .enters_from(area.center().offset(NEXT, 0.0))
         .on_click(showing(Query::offset(first)));
     if first == last {
         item = item.of_record(picture::RecordPlace::new(&model.name, first));
     }
     key.into_iter().fold(item, |item, key| item.named(ItemId::key(key), Tone::Ink))
+}
+
+/// A transaction marker, with its offset below it if there is room.
+fn marker(area: Area, kind: MarkerKind, number: &str) -> Vec<Part> {
+    let (below, above) = area.split_bottom(if area.height >= 34.0 { 14.0 } else { 0.0 }, 0.0);
+    let word = if kind == MarkerKind::Commit { "commit" } else { "abort" };
+    let wordings = [&format!("{number} {word}"), number];
+    let number = (below.height > 0.0).then(|| line(below.center(), &wordings, Font::SMALL, below.width).middle());
+    record::marker(above.inset(1.0, 1.0), kind == MarkerKind::Commit)
+        .into_iter()
+        .chain(number.map(Part::from))
+        .collect()
 }

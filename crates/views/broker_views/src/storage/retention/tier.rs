@@ -1,12 +1,12 @@
 //! One tier of the retention picture, the broker's disk or remote storage: its limit and its segments.
 
-use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Tone, marks, point};
+use parts::lane;
+use picture::{Area, Item, Part, Picture, Point, Shade, Tone, marks, point};
 use units::grouped;
 use viewkit::shapes::Pill;
 use viewkit::{Font, gap, logs};
 
 use super::axis::{Axis, Limit, Span};
-use super::columns::Columns;
 use crate::storage::query::{Query, showing};
 use crate::storage::widgets::{ACTIVE, DATA, PIN, line, note};
 use crate::storage::wording::offsets;
@@ -19,7 +19,6 @@ pub struct Tier<'a> {
     /// `disk` or `remote`.
     pub id: &'static str,
     axis: &'a Axis,
-    columns: Option<&'a Columns>,
     limit: Option<Limit>,
     area: Area,
     /// What the axis spans. The room to its right is for an empty active segment.
@@ -31,21 +30,16 @@ pub struct Tier<'a> {
 }
 
 impl<'a> Tier<'a> {
-    pub fn new(id: &'static str, axis: &'a Axis, columns: Option<&'a Columns>, area: Area, has_pins: bool) -> Tier<'a> {
+    pub fn new(id: &'static str, axis: &'a Axis, area: Area, has_pins: bool) -> Tier<'a> {
         let (spans, limit) =
             if id == "disk" { (&axis.local, axis.local_limit) } else { (&axis.remote, axis.remote_limit) };
         let inner = area.inset(6.0, 0.0).split_top(TITLE, gap::TIGHT).1;
         let has_pin = has_pins && inner.height >= 72.0;
         let (below, inner) = inner.split_bottom(if has_pin { PIN + 12.0 } else { (inner.height * 0.1).min(16.0) }, 0.0);
-        let track = inner
-            .split_right(if axis.is_size || columns.is_some() { 0.0 } else { (area.width * 0.07).max(26.0) }, 0.0)
-            .1;
+        let track = inner.split_right(if axis.is_size { 0.0 } else { (area.width * 0.07).max(26.0) }, 0.0).1;
         let pin_row = has_pin.then(|| below.split_top(8.0, 0.0).1);
-        let mut tier = Tier { id, axis, columns, limit, area, track, boxes: Vec::new(), pin_row };
-        match columns {
-            Some(columns) => tier.boxes = spans.iter().map(|span| (*span, columns.area(span, track))).collect(),
-            None => tier.place(spans, inner.right()),
-        }
+        let mut tier = Tier { id, axis, limit, area, track, boxes: Vec::new(), pin_row };
+        tier.place(spans, inner.right());
         tier
     }
 
@@ -60,10 +54,7 @@ impl<'a> Tier<'a> {
 
     fn limit_in_view(&self) -> Option<f32> {
         let limit = self.limit?;
-        match self.columns {
-            Some(columns) => columns.limit_x(limit, self.track),
-            None => (limit.value as f64 <= self.axis.far).then(|| self.x(limit.value as f64)),
-        }
+        (limit.value as f64 <= self.axis.far).then(|| self.x(limit.value as f64))
     }
 
     /// The right edge of a box is its newest record, which is what retention goes by. The left edge may give way.
@@ -86,11 +77,6 @@ impl<'a> Tier<'a> {
             self.boxes.push((span, Area::new(left, self.track.y, right - left, self.track.height)));
             free = right + 2.0;
         }
-    }
-
-    /// Red is for records that leave the log, and not only the disk.
-    pub fn past_tone(&self) -> Tone {
-        if self.axis.is_tiered && self.id == "disk" { Tone::Dim } else { Tone::Bad }
     }
 
     /// The lane, the zone past the limit, and the limit's line.
@@ -121,14 +107,14 @@ impl<'a> Tier<'a> {
 
         // The part of the lane that is past the limit is tinted.
         let past = area.split_left(if is_in_view { x - area.x } else { 0.0 }, 0.0).0;
-        let lane = Item::new(self.id)
+        let item = Item::new(self.id)
             .omitting((total - self.boxes.len()) as u64, "segment")
-            .with(marks::lane(area))
-            .with(Part::rect(past, 10.0).fill(self.past_tone().shade(Shade::Wash)));
-        picture.add(lane.with(name).named(self.id, Tone::Ink).label(&title[0]).inside(parent));
+            .with(lane::track(area, lane::State::Plain))
+            .with(Part::rect(past, 20.0).fill(Tone::Accent.shade(Shade::Wash)));
+        picture.add(item.with(name).named(self.id, Tone::Ink).label(&title[0]).inside(parent));
 
         // A limit that is out of view keeps its label, but has no line.
-        let tone = if is_in_view { self.past_tone() } else { Tone::Dim };
+        let tone = if is_in_view { Tone::Accent } else { Tone::Dim };
         let mut limit =
             Item::new(format!("limit:{}", self.id)).with_all(marks::pill(pill, &words, 12.0, tone, is_in_view));
         if is_in_view {
@@ -140,39 +126,23 @@ impl<'a> Tier<'a> {
     }
 
     /// The outline of what has left this tier, if anything has.
-    pub fn draw_gone(&self, picture: &mut Picture, gone: Option<(&str, u64, u64)>, tone: Tone) {
+    pub fn draw_gone(&self, picture: &mut Picture, gone: Option<(&str, u64, u64)>) {
         let first = self.boxes.first().map_or(self.track.right(), |(_, area)| area.x);
-        let end = if self.columns.is_some() { first - 2.0 } else { first.min(self.limit_x()) };
+        let end = first.min(self.limit_x());
         let area = self.track.split_left((end - self.track.x - 6.0).max(0.0), 0.0).0;
         let gone = if area.width >= 16.0 { gone } else { None };
         let Some((word, first, last)) = gone else {
-            return logs::keep_name(picture, "deleted", area, tone);
+            return logs::keep_name(picture, "deleted", area, Tone::Dim);
         };
         let id = if self.id == "disk" { "deleted" } else { "deleted:remote" };
-        let is_last_tier = self.id == "remote" || !self.axis.is_tiered;
-
-        // Only the tier from which records leave the log has a column for each deleted segment.
-        let columns = if is_last_tier { self.columns } else { None };
-        let Some(columns) = columns else {
-            return picture.add(self.outline(id, (word, first, last), area, tone));
-        };
-        for (gone, area) in columns.deleted(self.track) {
-            let id = if gone.first == 0 { id.to_owned() } else { format!("{id}:{}", gone.first) };
-            picture.add(self.outline(&id, (word, gone.first, gone.last), area, tone));
-        }
-    }
-
-    fn outline(&self, id: &str, (word, first, last): (&str, u64, u64), area: Area, tone: Tone) -> Item {
         let range = offsets(first, last);
-        let is_tall = area.height >= 70.0;
-        let at = |y: f32| area.center().offset(0.0, y + if is_tall { 10.0 } else { 0.0 });
+        let at = |y: f32| area.center().offset(0.0, y);
         let wordings = [word, word.split(' ').next().unwrap_or(word), "Gone"];
         let item = Item::new(id)
-            .with(Part::rect(area, 8.0).stroke(tone, 1.5).dash(Dash::Dashed))
-            .with_all(is_tall.then(|| Part::icon(Icon::Cross, at(-30.0), 14.0, tone)))
-            .with(line(at(-8.0), &wordings, Font::BODY_BOLD, area.width - 4.0).middle().tone(tone))
+            .with_all(lane::gone(area, &[]))
+            .with(line(at(-8.0), &wordings, Font::BODY_BOLD, area.width - 4.0).middle().dim())
             .with(note(at(8.0), &[range.as_str(), range.trim_start_matches("offsets ")], area.width - 4.0).middle());
-        item.named("deleted", tone).label(format!("{word}: {range}")).inside(self.id)
+        picture.add(item.named("deleted", Tone::Dim).label(format!("{word}: {range}")).inside(self.id));
     }
 
     /// `origin` is where a segment comes from when it enters this tier.
@@ -184,8 +154,7 @@ impl<'a> Tier<'a> {
             picture.add(item.exits_along([drop]));
             if place == 0 && self.id == "disk" && span.last_offset.is_some() {
                 let dot = Part::circle(bar(*area).at(1.0, 0.5).offset(-4.0, 0.0), 5.0).fill(Tone::Ink);
-                let is_shown =
-                    area.width >= 24.0 && self.columns.is_none() && !self.axis.is_size && !self.axis.is_tiered;
+                let is_shown = area.width >= 24.0 && !self.axis.is_size && !self.axis.is_tiered;
                 let item = Item::new(format!("newest:{}", span.base_offset)).named("newest", Tone::Ink);
                 let edge = Part::line([bar(*area).at(1.0, 0.0), bar(*area).at(1.0, 1.0)], Tone::Ink, 1.5);
                 let item = item.with_all([dot, edge].map(|part| part.opacity(if is_shown { 1.0 } else { 0.0 })));
@@ -200,15 +169,14 @@ impl<'a> Tier<'a> {
         }
     }
 
-    /// A box with a bar from its oldest to its newest record, red where that is past the limit.
+    /// A box with a bar from its oldest to its newest record, hatched where that is past the limit.
     fn segment(&self, span: &Span, area: Area) -> Item {
-        let (tone, width) = if span.is_active { (ACTIVE, 1.75) } else { (Tone::Faint, 1.0) };
+        let (tone, width) = if span.is_active { (ACTIVE, 1.75) } else { (Tone::Wire, 1.0) };
 
         // On a proportional axis, the bar starts at the oldest record even if the box is wider.
         let row = bar(area);
         let start = match span.last_offset {
             None => row.right(),
-            Some(_) if self.columns.is_some() => row.x,
             Some(_) => self.x(span.oldest).min(row.right() - 8.0),
         };
         let records = row.split_right(row.right() - start.max(row.x), 0.0).0;
@@ -228,27 +196,21 @@ impl<'a> Tier<'a> {
         let base = grouped(span.base_offset);
         let contents = span.last_offset.map_or("empty".to_owned(), |last| offsets(span.base_offset, last));
         let range = contents.trim_start_matches("offsets ");
-        let from = if self.columns.is_some() { format!("from {base}") } else { String::new() };
-        let ranges = [&*contents, range, &range.replace(" to ", "–"), &from];
+        let ranges = [&*contents, range, &range.replace(" to ", "–")];
         let inset = (area.width * 0.08).min(10.0);
         let room = area.width - inset - 1.0;
-        let has_base_below = !from.is_empty() && area.height >= 56.0 && Font::SMALL.width(&from) <= room;
-        let names = [
-            format!("Segment {base}{}", if span.is_active { " (active)" } else { "" }),
-            if span.is_active && self.columns.is_some() { "Active".to_owned() } else { format!("Segment {base}") },
-            if has_base_below { "Segment".to_owned() } else { base.clone() },
-            base,
-        ];
+        let state = if span.is_active { " (active)" } else { "" };
+        let names = [format!("Segment {base}{state}"), format!("Segment {base}"), base];
 
         // The name is above the bar, and a tall box also has the offset range below it.
         let at = |share: f32| point(area.x + inset, area.y + area.height * share);
-        let hatching = Part::hatch(past, 4.0, self.past_tone().shade(Shade::Vivid));
+        let hatching = Part::hatch(past, 4.0, Tone::Accent.shade(Shade::Vivid));
         let name_at = at(if area.height >= 56.0 { 0.18 } else { 0.24 });
         let id = format!("{}:{}", if self.id == "disk" { "segment" } else { "remote" }, span.base_offset);
         let item = Item::new(&id)
             .with(Part::rect(area, (area.width / 3.0).min(8.0)).fill(Tone::Panel).stroke(tone, width))
-            .with(Part::rect(records, 4.0).fill(DATA.shade(Shade::Strong)))
-            .with(Part::rect(past, 4.0).fill(self.past_tone().shade(Shade::Soft)))
+            .with(Part::rect(records, 4.0).fill(DATA.shade(Shade::Soft)))
+            .with(Part::rect(past, 4.0).fill(Tone::Accent.shade(Shade::Wash)))
             .with(hatching.opacity(if past.width >= 6.0 { 1.0 } else { 0.0 }))
             .with(line(name_at, &names, Font::SMALL_BOLD, if area.height >= 32.0 { room } else { 0.0 }))
             .with_all((area.height >= 56.0).then(|| note(at(0.84), &ranges, room)))
@@ -264,17 +226,13 @@ impl<'a> Tier<'a> {
         if let Some((span, area)) = self.boxes.iter().rfind(|(span, _)| span.base_offset <= offset) {
             return point(bar(*area).at(span.share_below(offset), 0.0).x, area.bottom());
         }
-        let mut deleted = self.columns.iter().flat_map(|columns| columns.deleted(self.track));
-        if let Some((gone, area)) = deleted.find(|(gone, _)| (gone.first..=gone.last).contains(&offset)) {
-            return area.at(((offset - gone.first) as f32 + 0.5) / (gone.last + 1 - gone.first) as f32, 1.0);
-        }
         let end = self.boxes.first().map_or(self.track.right(), |(_, area)| area.x);
         point(self.track.x.midpoint(end), self.track.bottom())
     }
 }
 
 /// The row of a box that its records lie in.
-pub fn bar(area: Area) -> Area {
+fn bar(area: Area) -> Area {
     let (top, height) = if area.height >= 56.0 { (0.35, 0.32) } else { (0.52, 0.36) };
     let row = Area::new(area.x, area.y + area.height * top, area.width, area.height * height);
     row.inset((area.width * 0.15).min(4.0), 0.0)
