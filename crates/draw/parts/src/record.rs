@@ -14,7 +14,7 @@ pub const BAR_BELOW: f32 = 26.0;
 const GLYPH_GAP: f32 = 4.0;
 const BADGE_HEIGHT: f32 = 17.0;
 /// On a lower tile, the word of a badge would cover the key.
-const BADGE_WORD_FROM: f32 = 32.0;
+pub const BADGE_WORD_FROM: f32 = 32.0;
 const SIGN_RADIUS: f32 = 7.0;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

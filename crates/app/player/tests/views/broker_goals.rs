@@ -99,10 +99,9 @@ fn a_few_clicks_lose_an_acknowledged_record_and_acks_all_prevents_it() {
         let picture = figure.picture();
         assert_eq!(figure.value("outcome.severity"), "bad");
         assert_eq!(figure.value("outcome.claim"), "lost");
-        for (prefix, name) in [("sent:", "lost"), ("record:1:", "lost")] {
-            let mut items = picture.items.iter().filter(|item| item.id.starts_with(prefix));
-            assert!(items.any(|item| item.tone_as(name) == Some(Tone::Bad)), "{prefix}");
-        }
+        let mut on_old_leader =
+            picture.items.iter().filter(|item| item.id.starts_with("record:") && item.id.ends_with("@1"));
+        assert!(on_old_leader.any(|item| item.tone_as("lost") == Some(Tone::Bad)));
         figure.press(&["acks: all"]);
         assert_eq!(["leader", "outcome.claim"].map(|name| figure.value(name)), ["2", "under-replicated"]);
     }

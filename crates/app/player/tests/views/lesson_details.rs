@@ -20,7 +20,7 @@ fn texts(item: &Item) -> Vec<String> {
 
 #[test]
 fn a_record_on_one_broker_is_marked_as_the_only_copy() {
-    for (slug, step, tone) in [("min-isr", "all-is-one", Tone::Bad), ("replication-factor", "no-leader", Tone::Dim)] {
+    for (slug, step, tone) in [("min-isr", "all-is-one", Tone::Bad), ("replication-factor", "no-leader", Tone::Warn)] {
         let picture = solved(slug, step);
         assert_eq!(single_copies(&picture), [Some(tone.into())], "{step}");
     }

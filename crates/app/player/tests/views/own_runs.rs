@@ -282,9 +282,9 @@ fn a_move_that_only_the_menu_of_an_item_has_gets_a_button_on_a_laptop() {
 fn a_used_button_keeps_its_place() {
     let mut learner = Learner::new(FILE);
     let before = learner.rest().goal.unwrap().buttons.row;
-    let after = learner.make("kill@broker:2").buttons.row;
+    let after = learner.make("freeze@broker:1").buttons.row;
     assert!(before.iter().zip(&after).all(|(old, new)| old.id == new.id));
-    assert!(after.iter().any(|button| button.id == "kill@broker:2" && !button.is_possible), "{before:?} {after:?}");
+    assert!(after.iter().any(|button| button.id == "freeze@broker:1" && !button.is_possible));
 }
 
 #[test]

@@ -162,7 +162,8 @@ fn closed_up(block: &Block, client: &Client) -> Block {
         && block.held.height == 0.0
         && tags_width(client, &block) <= block.tags.width
     {
-        block.status.y = block.tags.y + block.tag_height;
+        block.tags.height = block.tag_height;
+        block.status.y = block.tags.bottom();
     } else if is_silent && block.tags.height == 0.0 {
         let shift = block.status.height / 2.0 - 2.0;
         block.held.y -= shift;

@@ -64,6 +64,11 @@ impl Flow {
         vec![Band::Clients(self.clients[0].clone()), Band::Topics { columns: self.topics.clone(), beside }]
     }
 
+    fn all_above(&self) -> Vec<Band> {
+        let topics = Band::Topics { columns: self.topics.clone(), beside: vec![Vec::new(); 2] };
+        vec![Band::Clients(self.clients.concat()), topics]
+    }
+
     /// Two topics in each band, with their clients below them.
     fn in_pairs(&self) -> Vec<Band> {
         let mut bands = Vec::new();
@@ -114,6 +119,7 @@ pub fn candidates(world: &World, size: Size) -> Vec<Vec<Band>> {
     if size.is_narrow() {
         all.extend(is_chain.then(|| chain.down()));
         all.push(flat.down());
+        all.extend(world.is_replicated.then(|| flat.all_above()));
     } else {
         all.extend((chain.topics.len() == 2 && size.width >= CHAIN_ACROSS_FROM).then(|| chain.across()));
         let is_simple =

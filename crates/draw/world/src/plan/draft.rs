@@ -91,6 +91,15 @@ impl<'a> Draft<'a> {
             }
         }
 
+        // Replicas have to be seen together, so the last strip of clients gives up its buttons for them.
+        if world.is_replicated && draft.bands.len() == 2 {
+            draft.place_clients(Density::Least, f32::MAX);
+            let fitting = draft.fitting(&ladder);
+            if draft.choose_style(&fitting) {
+                return draft;
+            }
+        }
+
         // A footer that nothing depends on gives way before any lane or client does.
         if !world.needs_footer && std::mem::take(&mut draft.footer) > 0.0 {
             for density in [Density::Tight, Density::Bare] {
@@ -319,10 +328,20 @@ impl<'a> Draft<'a> {
 
         let mut stack = Stack::default();
         let mut top = page.y + around / 2.0;
+        let mut footer_bottom = None;
         for band in 0..self.bands.len() {
             let area = Area { y: top, height: self.band_height(band, air), ..page };
             self.place_band(band, area, air, &mut stack);
             top = area.bottom() + self.gap + growth;
+
+            // The footer of replicas names an offset, so no client comes between it and them.
+            if self.world.is_replicated
+                && matches!(self.bands[band], Band::Topics { .. })
+                && band + 1 < self.bands.len()
+            {
+                footer_bottom = Some(area.bottom() + self.footer);
+                top += self.footer;
+            }
         }
 
         // The brokers stand at the bottom. So does the footer, unless it belongs to the lanes.
@@ -340,7 +359,7 @@ impl<'a> Draft<'a> {
             has_dials: self.has_dials,
             is_whole: self.losses() == 0,
             brokers: section(page.bottom(), self.brokers),
-            footer: section(page.bottom() - self.brokers - footer_rise, self.footer),
+            footer: section(footer_bottom.unwrap_or(page.bottom() - self.brokers - footer_rise), self.footer),
             crowds: self.crowds.into_iter().flatten().collect(),
         }
     }

@@ -101,7 +101,13 @@ impl<'a> Column<'a, '_> {
     fn top(&self, place: usize) -> f32 {
         let topic = &self.world.topics[place];
         let is_numbered = !self.world.is_replicated || self.shown.iter().all(|(other, _)| *other >= place);
-        if is_numbered { self.header(topic) + self.style.above() } else { HEADER }
+        if is_numbered {
+            return self.header(topic) + self.style.above();
+        }
+
+        // The word on the corner of a record has to stay clear of the buttons above it.
+        let has_words = self.style.tile.height >= parts::record::BADGE_WORD_FROM;
+        HEADER + if has_words && !topic.controls.is_empty() { 6.0 } else { 0.0 }
     }
 
     fn header(&self, topic: &Topic) -> f32 {

@@ -86,6 +86,7 @@ fn describe(model: &Model<'_>, now: &ConsumerSnapshot, client: &mut Client, topi
         wire.item.names.push(("source".to_owned(), Tone::Accent));
         wire.look = Look::Accented;
     }
+    client.item.names.extend(now.rack.as_ref().map(|_| ("source".to_owned(), Tone::Accent)));
     client.connections.push(connection);
     client.copies = copies(model, now, place);
 

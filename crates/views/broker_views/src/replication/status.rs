@@ -85,8 +85,10 @@ pub fn note(model: &Model<'_>, replica: &Replica<'_>, status: &Status) -> parts:
         wordings.insert(0, format!("{role} · {}", status.details[0]));
     } else if is_shown {
         let lag = (behind > 0 && !status.is_calm()).then(|| tr!("{behind} behind", behind = grouped(behind)));
-        let details = lag.iter().chain(&status.details).map(|detail| format!("{} · {detail}", status.title));
-        wordings = details.chain([status.title.clone(), status.short.clone()]).collect();
+        let details = Vec::from_iter(lag.iter().chain(&status.details).filter(|detail| !detail.is_empty()));
+        wordings = details.iter().map(|detail| format!("{} · {detail}", status.title)).collect();
+        wordings.extend(details.iter().map(|detail| format!("{} · {detail}", status.short)));
+        wordings.extend([status.title.clone(), status.short.clone()]);
     } else if model.replicas.len() == 1 && !model.single_copies().is_empty() {
         wordings.insert(0, format!("{role} · {}", tr!("Only one copy")));
     }

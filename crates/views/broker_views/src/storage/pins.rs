@@ -63,13 +63,18 @@ pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
     let consumers = Vec::from_iter(model.consumers().take(CONSUMERS_MAX));
     let faces = Face::of_all(consumers.iter().map(|(name, _)| subject.label(name)));
     for ((name, offset), face) in consumers.into_iter().zip(faces) {
-        let face = Some(Face { icon: subject.icons.get(name).and_then(|icon| parts::icon(icon)), ..face });
+        let face = Face { icon: subject.icons.get(name).and_then(|icon| parts::icon(icon)), ..face };
         let tone = if offset < start { Tone::Bad } else { Tone::Ink };
         let id = ItemId::consumer(name).to_string();
         let name = subject.label(name);
-        let words = format!("{name} at {}", grouped(offset));
+        let is_spelled = face.icon.is_none() && face.letters == name;
+        let words =
+            if is_spelled { format!("at {}", grouped(offset)) } else { format!("{name} at {}", grouped(offset)) };
         let label = format!("{name} is at offset {offset}");
-        pins.insert(pins.partition_point(|pin| pin.offset <= offset), Pin { id, words, label, offset, tone, face });
+        pins.insert(
+            pins.partition_point(|pin| pin.offset <= offset),
+            Pin { id, words, label, offset, tone, face: Some(face) },
+        );
     }
     pins.retain(|pin| offsets.contains(&pin.offset));
     pins
