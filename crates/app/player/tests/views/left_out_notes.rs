@@ -19,7 +19,7 @@ fn assert_only_missing(notes: &[Note]) {
 
 #[test]
 fn a_run_reports_the_note_that_check_warns_about() {
-    let text = "replication until=5s\n1s p send orders a,b,c\nnote \"Broker 2\" \"Drawn\"";
+    let text = "replication until=5s\n1s p send orders a,b,c\nnote \"Follower\" \"Drawn\"";
     let run = FigureRun::new(&figure(text), &[]).expect("it compiles");
     assert_only_missing(&at_once(run.notes_left_out(&at_once(run.open()))));
     let problems = figures::check(&format!("{text}\n{MISSING}")).problems;

@@ -165,7 +165,11 @@ fn a_consumer_with_a_rack_is_wired_to_the_replica_that_serves_it() {
         player.set_view(View::Replication);
         player.set_subject(Subject { layers: None, ..player.subject().clone() });
         let picture = player.picture(LAPTOP).expect("the view draws");
-        let wire = picture.items.iter().find(|item| item.tone_as("source").is_some()).expect("there is a wire");
+        let wire = picture
+            .items
+            .iter()
+            .find(|item| item.tone_as("source").is_some() && item.label.is_none())
+            .expect("there is a wire");
         let picture::Shape::Line(way, _) = &wire.parts[0].shape else { panic!("a wire is a line") };
         assert!(picture.item(broker).expect("it has a frame").bounds().inset(-20.0, 0.0).contains(way[0]), "{step}");
     }

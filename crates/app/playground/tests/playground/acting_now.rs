@@ -338,7 +338,7 @@ fn a_group_gets_no_consumer_before_its_topic_exists() {
         let mut add_at = |millis: u64| {
             page.player.seek(Time::from_millis(millis));
             let picture = page.picture(SIZES[1]);
-            let is_add = |control: &&Control| ["add", "add-consumer"].contains(&control.id.as_str());
+            let is_add = |control: &&Control| ["add:billing", "add-consumer"].contains(&control.id.as_str());
             picture.controls.iter().find(is_add).expect("there is a button").actions()[0].clone()
         };
         assert_eq!(add_at(1_000), Action::Refuse("The topic does not exist yet at this time.".to_owned()));

@@ -52,12 +52,12 @@ fn the_example_has_its_own_clock_a_pin_for_each_rebalance_and_its_late_polls() {
 fn uncovered_time_is_not_drawn_as_time_without_an_owner() {
     let picture = timeline(&made_up(Cause::Left, 1, 1), 0, 900.0).unwrap();
     let row = picture.item("ownership:orders-0").unwrap();
-    let red = Vec::from_iter(row.parts.iter().filter(|part| part.fill == Some(Tone::Bad.into())));
+    let gaps = Vec::from_iter(row.parts.iter().filter(|part| part.fill == Some(Tone::Panel.into())));
     let uncovered = picture.item("uncovered").unwrap().bounds();
-    assert_eq!(red.len(), 1);
+    assert_eq!(gaps.len(), 1);
     assert!(words(&picture).contains("At least 2.0 s without an owner"));
-    assert!((uncovered.right() - red[0].bounds().x).abs() < 0.1);
-    assert!((uncovered.width / red[0].bounds().width - 5.0).abs() < 0.1);
+    assert!((uncovered.right() - gaps[0].bounds().x).abs() < 0.1);
+    assert!((uncovered.width / gaps[0].bounds().width - 5.0).abs() < 0.1);
 }
 
 #[test]

@@ -2,10 +2,12 @@
 
 use super::clients::draw_wait;
 use crate::Wait;
+use messages::tr;
 use parts::client;
 use parts::frame::PADDING;
 use parts::{lane, tag};
 use picture::Align;
+use picture::Segment;
 use picture::{Area, Control, Font, Item, Part, Picture, marks};
 
 use super::notes::{self, Hidden};
@@ -132,5 +134,16 @@ fn hidden_topics(plan: &Plan<'_>, area: Area, places: &[usize]) -> Item {
     let noun = if plan.world.is_replicated { "broker" } else { "topic" };
     let mut item = notes::note("folded-topics".to_owned(), noun, area, &Vec::from_iter(hidden));
     item.names.extend(topics.iter().flat_map(|topic| &topic.lanes).flat_map(|lane| lane.item.names.iter().cloned()));
+
+    // No click can show another broker, so the note has the menus of all that it stands for.
+    for topic in topics.iter().filter(|_| plan.world.is_replicated) {
+        let title = topic.frame.iter().flat_map(|frame| frame.title.first()).next().unwrap_or(&topic.name);
+        let own = |entry: &Segment| Segment {
+            label: tr!("{label}: {value}", label = title, value = entry.label),
+            name: entry.name.clone().map(|name| name.on(&topic.item.id)),
+            ..entry.clone()
+        };
+        item = topic.item.menu.iter().map(own).fold(item, Item::offers);
+    }
     item
 }

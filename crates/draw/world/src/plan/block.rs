@@ -316,6 +316,7 @@ impl Form<'_> {
             Density::Roomy => 3,
             Density::Compact if self.world.needs_buttons && self.side == Side::Left => 3,
             Density::Compact => 2,
+            Density::Least if self.world.is_replicated => 0,
             _ if self.world.needs_buttons => 2,
             // A consumer's actions are in its menu too, and matter less than sending.
             Density::Bare if !self.group.reads.is_empty() => 0,

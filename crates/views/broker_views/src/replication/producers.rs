@@ -234,7 +234,8 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot) -> (Status, String) 
 
     // A failed send is an error, and so is a retry because too few replicas are in sync.
     if let Some(error) = writes.error().map(events::exception) {
-        let names = [error, error.trim_end_matches("Exception")];
+        let names =
+            [error, if error == "TimeoutException" { tr!("Timed out") } else { error.trim_end_matches("Exception") }];
         if writes.failed.is_some() {
             let unsent = trn!(
                 records = producer.failed_count,

@@ -21,8 +21,8 @@ const WORDS_FROM: f32 = 760.0;
 pub fn all(model: &Model<'_>) -> Vec<Topic> {
     let attention = Attention::new(model.input);
     let describe = |(place, replica): (usize, &Replica<'_>)| {
-        let rank = attention.rank(&ItemId::Broker(replica.id)).map_or(256, u16::from) + 1;
-        let rank = if replica.is_leader { 0 } else { rank };
+        let usual = if replica.is_leader { 256 } else { 257 };
+        let rank = attention.rank(&ItemId::Broker(replica.id)).map_or(usual, u16::from);
         Topic { lanes: vec![log(model, replica, place, rank)], ..broker(model, replica) }
     };
     model.replicas.iter().enumerate().map(describe).collect()

@@ -108,7 +108,7 @@ pub fn are_expected(model: &Model<'_>) -> bool {
 pub fn draw(picture: &mut Picture, pins: &[Pin], row: Area, parent: &str, tip: &dyn Fn(u64) -> Point) {
     let bookmark = |pin: &Pin| pin.face.clone().map(|face| Bookmark { face, is_hollow: false, tone: pin.tone });
     let lead = |pin: &Pin| bookmark(pin).map_or(2.0, |bookmark| bookmark.width(bookmark::SMALL));
-    let natural = |pin: &Pin| lead(pin) + Font::SMALL_BOLD.width(&pin.words) + 2.0 * gap::SMALL;
+    let natural = |pin: &Pin| lead(pin) + Font::SMALL_BOLD.width(&pin.words) + 2.0 * gap::SMALL + 2.0;
     let scale = (row.width / pins.iter().map(natural).sum::<f32>()).min(1.0);
     let wanted = |pin: &Pin| Span {
         start: tip(pin.offset).x - row.x - lead(pin) / 2.0,
@@ -118,7 +118,7 @@ pub fn draw(picture: &mut Picture, pins: &[Pin], row: Area, parent: &str, tip: &
     spread(&mut spans, gap::SMALL, row.width);
     for (pin, span) in pins.iter().zip(spans) {
         let at = tip(pin.offset);
-        let (flag, rest) = Area { height: PIN, ..span.column_of(row) }.split_left(lead(pin), gap::TIGHT);
+        let (flag, rest) = Area { height: PIN, ..span.column_of(row) }.split_left(lead(pin), gap::SMALL);
         let mark = match bookmark(pin) {
             Some(bookmark) => bookmark.parts(flag, at, row.y).into(),
             None => vec![Part::line([at, point(at.x, row.y + 2.0)], pin.tone, 2.0)],

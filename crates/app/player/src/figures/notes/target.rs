@@ -95,7 +95,7 @@ fn body(item: &Item) -> Area {
 /// Returns the content of a visible text.
 fn words(part: &Part) -> Option<String> {
     let Shape::Text(text) = &part.shape else { return None };
-    Some(text.content()).filter(|content| !content.is_empty() && part.opacity > 0.0)
+    Some(text.content().replace('\u{a0}', " ")).filter(|content| !content.is_empty() && part.opacity > 0.0)
 }
 
 /// Finds text that equals or contains `wanted`.

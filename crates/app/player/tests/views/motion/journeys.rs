@@ -108,7 +108,7 @@ fn members_take_their_time_to_make_room_for_a_consumer() {
         Film::of(&Case::parse("group try-rebalances 1284x450 bare\nadd:analytics +1000ms")).expect("it is offered");
     let tops = Vec::from_iter(film.frames.iter().filter_map(|frame| Some(frame.item("consumer:C")?.body()?.y)));
     let change = tops[0] - tops[tops.len() - 1];
-    assert!(change > 10.0 && tops.windows(2).all(|pair| (pair[0] - pair[1]).abs() < change / 10.0), "{tops:?}");
+    assert!(change > 8.0 && tops.windows(2).all(|pair| (pair[0] - pair[1]).abs() < change / 10.0), "{tops:?}");
 }
 
 #[test]

@@ -13,6 +13,8 @@ use crate::storage::model::Model;
 use crate::storage::segment;
 use analysis::storage::slots::{Content, Slot};
 
+/// On a narrower tile, the sign of a tombstone would cover its offset.
+const SIGN_FROM: f32 = 36.0;
 /// The height of a segment's title, and of the line of offsets.
 const TITLE: f32 = 24.0;
 const NUMBERS: f32 = 14.0;
@@ -145,10 +147,11 @@ pub fn record(model: &Model<'_>, slot: &Slot, area: Area, is_key_stored: bool) -
             let marker = record::marker(area, *kind == MarkerKind::Commit);
             item.with_all(marker).label(format!("Offset {offset}: transaction marker"))
         }
-        Content::Record { .. } if slot.is_tombstone() => item
-            .with_all(Tile { sign: Some((Icon::Cross, Tone::Ink)), ..tile }.in_state(State::Pale).parts(area))
-            .named("tombstone", Tone::Dim)
-            .label(format!("Offset {offset}: tombstone for {key}")),
+        Content::Record { .. } if slot.is_tombstone() => {
+            let sign = (area.width >= SIGN_FROM).then_some((Icon::Cross, Tone::Ink));
+            let item = item.with_all(Tile { sign, ..tile }.in_state(State::Pale).parts(area));
+            item.named("tombstone", Tone::Dim).label(format!("Offset {offset}: tombstone for {key}"))
+        }
         Content::Record { .. } => item.with_all(tile.parts(area)).label(format!("Offset {offset}: {key} = {value}")),
     };
     let item = item.named(ItemId::key(key), tone).floating();
