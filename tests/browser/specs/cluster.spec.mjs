@@ -25,8 +25,8 @@ test("compared runs are drawn side by side, under a line that says how they diff
   await expect(figure.locator(".difference")).toContainText("elsewhere");
 });
 
-test("a host's member colors reach the consumers of a group", { tag: "@theme" }, async ({ page, host, baseURL }) => {
-  const style = "--logarium-m0: rgb(1, 2, 3); --logarium-on-member: rgb(250, 251, 252)";
+test("a host's colors reach the consumers of a group", { tag: "@theme" }, async ({ page, host, baseURL }) => {
+  const style = "--logarium-ink: rgb(1, 2, 3); --logarium-panel: rgb(250, 251, 252)";
   const figure = await widget(page, host, baseURL, `scenario="cooperative-rebalance" t="8" style="${style}"`);
   const fills = () => figure.locator('[data-id^="consumer:"] *').evaluateAll((parts) => parts.map((part) => getComputedStyle(part).fill));
   await expect.poll(fills).toEqual(expect.arrayContaining(["rgb(1, 2, 3)", "rgb(250, 251, 252)"]));

@@ -63,7 +63,7 @@ test("pasted configs lead to a loss that plays, and to a change that prevents it
   await page.getByLabel("Speed").selectOption("10×");
   await expect(page.locator(".time-play")).toHaveAccessibleName("Play", SEARCHING);
   await expect(page.locator(".picture-svg")).toContainText("lost");
-  await expect(page.locator(".picture-svg")).toContainText("Stale leader");
+  await expect(page.locator(".picture-svg")).toContainText("Still accepts writes");
   await axe();
   await tool(page, "Back to your run").click();
   await expect(page.locator(".fault-marks")).toHaveCount(0);

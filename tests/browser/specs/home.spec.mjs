@@ -54,7 +54,7 @@ test("on the home page a key, a marker and a partition travel", async ({ page })
   await page.goto("#/");
   await expect(item(page, "outcome")).toHaveText("16 keys in 6 partitions");
   expect(await travel(page.getByRole("button", { name: "librdkafka", exact: true }), "key:alice")).toBeGreaterThan(2);
-  for (const [title, name, id] of [["Transactions", "Commit: Producer", "marker:fares-0@5"], ["Rebalances", "Leave: Consumer A", "partition:orders-0"]]) {
+  for (const [title, name, id] of [["Transactions", "Commit: Producer", "marker:fares-0@5"], ["Rebalances", "Leave: Consumer A", "tile:group:analytics:orders-0"]]) {
     await tab(page, title).click();
     expect(await travel(page.locator(".figure").getByRole("button", { name }), id)).toBeGreaterThan(2);
   }

@@ -46,8 +46,8 @@ test.describe("assignment lab", () => {
       await t.screenshot(opened, look);
       await t.assertAccessible(opened);
       await button(opened.page, "Create payments with 6 partitions").click();
-      await opened.page.getByLabel("Link partitions with the same number").check();
-      await drawn(opened.page, "run1/link:").first().waitFor({ state: "attached" });
+      await opened.page.getByLabel("Mark where equal partition numbers are apart").check();
+      await drawn(opened.page, "run1/group").filter({ hasText: / of 6/ }).waitFor();
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, `${look}-links`);
       await t.assertAccessible(opened);

@@ -109,7 +109,7 @@ test.describe("stage", () => {
   test("a click on a record shows its bytes", async () => {
     const { page } = await open(t);
     await t.goToEnd(page);
-    await page.locator('[data-id="partition:orders-3"] path').first().click();
+    await page.locator('[data-id="partition:orders-3"] text').first().click();
     await page.getByRole("dialog").getByRole("button", { name: "Inspect" }).click();
     await page.getByRole("group", { name: "Newest records" }).getByRole("button").first().click();
     await page.locator(".inspector", { hasText: "63 75 73 74 2d 36" }).waitFor();

@@ -37,10 +37,6 @@ pub enum Tone {
     Bad,
     /// The color of a key or a member, modulo 12.
     Series(u8),
-    /// The solid fill of a badge that marks the members of a group, modulo 8.
-    Member(u8),
-    /// Text on such a badge.
-    OnMember,
 }
 
 /// How strong a tone is, from a trace of it on the panel to the tone itself.
@@ -93,7 +89,7 @@ impl From<Tone> for Color {
 }
 
 /// Token, light value and dark value, in the order of [`Tone`].
-const TOKENS: [(&str, u32, u32); 32] = [
+const TOKENS: [(&str, u32, u32); 23] = [
     ("ink", 0x17191c, 0xe9ebec),
     ("ink-2", 0x4f565e, 0xa9b1b9),
     ("ink-3", 0x646b74, 0x8b949d),
@@ -116,20 +112,11 @@ const TOKENS: [(&str, u32, u32); 32] = [
     ("k9", 0x00735f, 0x5fd6bf),
     ("k10", 0xb0126b, 0xff9acb),
     ("k11", 0x56616e, 0xb4bfcb),
-    ("m0", 0x1c2f9e, 0x4c60d8),
-    ("m1", 0x7a2a06, 0xb0521a),
-    ("m2", 0x0d5424, 0x2c7d45),
-    ("m3", 0x660f78, 0x9a3fa6),
-    ("m4", 0x544400, 0x857000),
-    ("m5", 0x034f66, 0x0b7790),
-    ("m6", 0x820a3c, 0xb52a5c),
-    ("m7", 0x1d232a, 0x5f6873),
-    ("on-member", 0xffffff, 0xffffff),
     ("lane", 0x6b561a, 0xc4dcf0),
 ];
 const FIRST_HUE: usize = 6;
 const FIRST_SERIES: usize = 10;
-const FIRST_MEMBER: usize = 22;
+const LANE: usize = 22;
 /// Lightness of a vivid color in OKLCH, and the factor on its chroma.
 const VIVID: (f32, f32) = (0.68, 1.25);
 /// Percent of the tone in colored text; the rest is ink.
@@ -144,7 +131,7 @@ impl Tone {
     /// Its name in CSS classes, such as `good` or `k3`.
     pub fn name(self) -> String {
         match self {
-            Tone::Series(_) | Tone::Member(_) => TOKENS[self.index()].0.to_owned(),
+            Tone::Series(_) => TOKENS[self.index()].0.to_owned(),
             named => format!("{named:?}").to_ascii_lowercase(),
         }
     }
@@ -162,9 +149,7 @@ impl Tone {
             Tone::Warn => 8,
             Tone::Bad => 9,
             Tone::Series(number) => FIRST_SERIES + usize::from(number % 12),
-            Tone::Member(number) => FIRST_MEMBER + usize::from(number % 8),
-            Tone::OnMember => FIRST_MEMBER + 8,
-            Tone::Lane => FIRST_MEMBER + 9,
+            Tone::Lane => LANE,
         }
     }
 
@@ -186,7 +171,7 @@ impl Color {
 
     /// Whether it starts from the vivid tone, and how many percent of it are mixed with which other tone.
     fn recipe(self) -> (bool, u8, Tone) {
-        let has_hue = (FIRST_HUE..FIRST_MEMBER).contains(&self.0.index());
+        let has_hue = (FIRST_HUE..LANE).contains(&self.0.index());
         match self.1 {
             Shade::Trace => (has_hue, 4, Tone::Panel),
             Shade::Wash => (has_hue, 9, Tone::Panel),

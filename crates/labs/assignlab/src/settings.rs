@@ -31,7 +31,7 @@ pub struct Settings {
     pub history: History,
     /// The assignors that are shown.
     pub shown: Vec<Assignor>,
-    /// Whether partitions with the same number are linked in the picture.
+    /// Whether the picture marks partitions that have the same number and different owners.
     pub has_links: bool,
 }
 

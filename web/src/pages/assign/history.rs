@@ -31,7 +31,7 @@ pub fn history(lab: &Lab, view: &View) -> Html {
             if history.step().plan.topics.len() > 1 {
                 <label class="check">
                     <input type="checkbox" checked={view.settings.has_links} onclick={lab.doing(Lab::toggle_links)} />
-                    { "Link partitions with the same number" }
+                    { "Mark where equal partition numbers are apart" }
                 </label>
             }
             <h2>{ "Steps" }</h2>

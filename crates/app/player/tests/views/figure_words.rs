@@ -290,14 +290,11 @@ fn a_sequence_warns_of_a_sender_that_it_leaves_out() {
 
 #[test]
 fn redeliveries_are_explained() {
-    for (text, words) in [(
-        "topic\ntopic t partitions=1\nshare-group v,w processing=1s share.acquire.mode=record_limit max.poll.records=1\n\
-             7s p send t a,b,c,d\n8500ms v crash",
-        "delivery 2",
-    )] {
-        let picture = Still::new(text, None, None).expect("a valid figure").picture(638.0, None);
-        let parts = picture.items.iter().flat_map(|item| &item.parts);
-        let found = parts.filter(|it| matches!(&it.shape, Shape::Text(text) if text.content().contains(words)));
-        assert_eq!(found.count(), 1, "{text}");
-    }
+    let text = "topic\ntopic t partitions=1\n\
+        share-group v,w processing=1s share.acquire.mode=record_limit max.poll.records=1\n\
+        7s p send t a,b,c,d\n8500ms v crash";
+    let picture = Still::new(text, None, None).expect("a valid figure").picture(638.0, None);
+    let parts = picture.items.iter().flat_map(|item| &item.parts);
+    let found = parts.filter(|it| matches!(&it.shape, Shape::Text(text) if text.content().contains("delivery 2")));
+    assert_eq!(found.count(), 1);
 }

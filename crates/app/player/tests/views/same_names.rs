@@ -61,7 +61,7 @@ fn recolored(pictures: &[(View, Rc<Picture>)]) -> Vec<String> {
     for (view, picture) in pictures {
         for (name, tone) in picture.items.iter().flat_map(|item| &item.names) {
             if *tone != GRAY
-                && matches!(tone, Tone::Series(_) | Tone::Member(_))
+                && matches!(tone, Tone::Series(_))
                 && (name.starts_with("key:") || name.starts_with("consumer:"))
             {
                 colors.entry(name).or_default().entry(*tone).or_default().insert(view.id());

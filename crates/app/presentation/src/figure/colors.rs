@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use picture::{Color, Shade, Theme, Tone};
 
-const NAMED_TONES: [Tone; 12] = [
+const NAMED_TONES: [Tone; 11] = [
     Tone::Ink,
     Tone::Dim,
     Tone::Faint,
@@ -16,10 +16,8 @@ const NAMED_TONES: [Tone; 12] = [
     Tone::Good,
     Tone::Warn,
     Tone::Bad,
-    Tone::OnMember,
 ];
 const SERIES_COUNT: u8 = 12;
-const MEMBER_COUNT: u8 = 8;
 const SHADES: [Shade; 8] =
     [Shade::Trace, Shade::Wash, Shade::Tint, Shade::Soft, Shade::Strong, Shade::Vivid, Shade::Solid, Shade::Text];
 
@@ -29,7 +27,7 @@ pub fn tone_class(tone: Tone) -> String {
 }
 
 fn tones() -> impl Iterator<Item = Tone> {
-    NAMED_TONES.into_iter().chain((0..SERIES_COUNT).map(Tone::Series)).chain((0..MEMBER_COUNT).map(Tone::Member))
+    NAMED_TONES.into_iter().chain((0..SERIES_COUNT).map(Tone::Series))
 }
 
 fn shades(tone: Tone) -> impl Iterator<Item = Color> {
