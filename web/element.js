@@ -22,7 +22,7 @@ import { presentWidget } from "./widget/present.js";
 import { defineNotice, isTooOld } from "./support.js";
 
 // The site loads this file on demand. A direct import would become a shared chunk, which every visit preloads.
-export { presentLesson } from "./widget/present.js";
+export { presentPage } from "./widget/present.js";
 
 const TEXTS = ["figure", "lesson", "lesson-act", "lesson-text", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "text", "theme", "view", "keys", "topic", "steps", "layers", "language", "messages"];
 const NUMBERS = ["partitions", "seed", "t", "speed", "until"];

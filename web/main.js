@@ -16,13 +16,13 @@ onCrash((message) => showCrash(message));
 // Previews are real widgets; the element is loaded when a page asks for it.
 root.addEventListener("logarium-define-widget", () => withScript(import("./element.js"), (script) => script.defineWidget()));
 
-// A Present button names a widget by its id, or lies in the lesson page.
+// A Present button names a widget by its id, or lies in the lesson page or the playground.
 root.addEventListener("click", ({ target }) => {
   const saver = target.closest("[data-save]");
   if (saver) return withScript(import("./article/download.js"), (script) => script.savePage(saver));
   const button = target.closest("[data-present]");
   if (button?.dataset.present) document.getElementById(button.dataset.present).present?.();
-  else if (button) withScript(import("./element.js"), (script) => script.presentLesson(button.closest(".lesson")));
+  else if (button) withScript(import("./element.js"), (script) => script.presentPage(button.closest(".lesson, .play")));
 });
 
 // A link for readers replaces the whole site, so the page loads again whenever one is opened or left.

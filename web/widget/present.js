@@ -1,4 +1,4 @@
-// Shows a widget or the lesson page on the whole screen, enlarged. present.css has the layout.
+// Shows a widget, the lesson page or the playground on the whole screen, enlarged. present.css has the layout.
 // @ts-check
 import { READABLE_HEIGHT } from "./element_slide.js";
 
@@ -6,7 +6,11 @@ import { READABLE_HEIGHT } from "./element_slide.js";
 const [WIDTH, HEIGHT] = [640, READABLE_HEIGHT];
 
 // What Escape closes before it ends the presentation, from the topmost to the lowest.
-const LAYERS = ["dialog[open]", "[role=menu]", ".dropdown[open]", ".picture-problem", ".why-panel", ".lesson-settings:has([aria-expanded=true])", ".drawer.open"];
+const LAYERS = ["dialog[open]", "[role=menu]", ".dropdown[open]", ".action-card", ".picture-problem", ".why-panel", ".lesson-settings:has([aria-expanded=true])", ".drawer.open"];
+
+// What Page Down and Page Up press: a lesson takes a step, and the playground goes to a key moment.
+const STEP_BUTTONS = ['.step:not([data-state="end"]) .step-next', ".step-back"];
+const MOMENT_BUTTONS = [".time-steps > :last-child", ".time-steps > :first-child"];
 
 /** @type {AbortController | null} */
 let current = null;
@@ -27,13 +31,14 @@ export function presentWidget(widget, box, turn) {
 }
 
 /**
- * The same for the lesson page. The whole document goes full screen, because dialogs lie outside the lesson.
- * @param {HTMLElement} lesson
+  * The same for the lesson page or the playground. The whole document goes full screen, because dialogs lie outside them.
+ * @param {HTMLElement} page
  */
-export function presentLesson(lesson) {
+export function presentPage(page) {
   if (current) return current.abort();
-  present(document.documentElement, lesson, (forward) => {
-    const button = lesson.querySelector(forward ? '.step:not([data-state="end"]) .step-next' : ".step-back");
+  const [next, back] = page.matches(".play") ? MOMENT_BUTTONS : STEP_BUTTONS;
+  present(document.documentElement, page, (forward) => {
+    const button = page.querySelector(forward ? next : back);
     if (button instanceof HTMLElement) button.click();
   });
 }

@@ -134,7 +134,7 @@ fn label(lesson: &LessonHandle, has_steps: bool) -> AttrValue {
     })
 }
 
-pub fn bar_parts(options: &Options) -> BarParts {
+fn bar_parts(options: &Options) -> BarParts {
     BarParts {
         play: options.shows("play"),
         step: options.shows("step"),
@@ -142,7 +142,13 @@ pub fn bar_parts(options: &Options) -> BarParts {
         pace: true,
         branches: options.shows("branch"),
         help: false,
+        is_folded: false,
     }
+}
+
+/// A figure folds its bar, unless the author has named its controls.
+pub fn figure_bar_parts(options: &Options) -> BarParts {
+    BarParts { is_folded: options.controls.is_none(), ..bar_parts(options) }
 }
 
 /// The buttons that the `controls` attribute can ask for.

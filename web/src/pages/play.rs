@@ -15,6 +15,7 @@ mod find;
 mod focus;
 mod gallery;
 mod handle;
+mod hint;
 mod last_run;
 mod menus;
 mod panels;

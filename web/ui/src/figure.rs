@@ -38,7 +38,7 @@ pub use crate::icons::icon;
 pub use legend::Legend;
 pub use libraries::LibraryPicker;
 pub use picture_figure::{PictureFigure, PictureFigureProps};
-pub use placed::place_beside;
+pub use placed::{place_beside, use_area};
 pub use refusal::Refusal;
 pub use savable::SavableFigure;
 pub use session_figure::{Figure, FigureProps};

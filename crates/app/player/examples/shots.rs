@@ -227,7 +227,7 @@ impl Arguments {
         }
         staged.set_stage(Stage { size, is_slide: kind == "slide" });
         let room = staged.room()?;
-        println!("{} x {}: factor {}, layers {:?}", size.width, size.height, room.factor, room.layers);
+        println!("{} x {}: factor {}", size.width, size.height, room.factor);
         staged.picture(room.size).map(Rc::unwrap_or_clone)
     }
 

@@ -84,7 +84,7 @@ impl Viewport {
     pub fn in_view(&self, view: View) -> Viewport {
         let options = ViewOptions { view, annotations: Annotations::default(), ..self.options.clone() };
         let mut copy = Viewport { options, rehearsal: self.rehearsal.clone(), ..Viewport::default() };
-        copy.set_subject(self.own_subject());
+        copy.set_subject(self.options.subject.clone());
         copy
     }
 
@@ -101,7 +101,7 @@ impl Viewport {
 
     pub fn set_subject(&mut self, mut subject: Subject) {
         subject.options.offers_why = self.options.subject.options.offers_why;
-        self.adopt_layers(&mut subject);
+        self.doubt_room_for(&subject);
         // Beats depend on the focus, the labels, the layers, the colors of keys, the faults and the language.
         let Subject { focus, labels, layers, options, earlier_keys, faults, language, .. } = &self.options.subject;
         if subject.icons == self.options.subject.icons

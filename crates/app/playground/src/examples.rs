@@ -30,11 +30,12 @@ macro_rules! example {
     };
 }
 
-/// The example that the playground opens on. Its last transaction and its group wait for the visitor.
+/// The example that the playground opens on. It is as small as a system can be.
 pub const DEFAULT: &Example = &EXAMPLES[0];
 
 /// The examples in the order in which they are listed.
 pub const EXAMPLES: &[Example] = &[
+    example!("first-orders", 16..300, "A first system", "A shop sends orders, and a consumer reads them."),
     example!(
         "order-story",
         12..300,

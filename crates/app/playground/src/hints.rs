@@ -1,5 +1,6 @@
-//! What the status line suggests doing next.
+//! What the playground suggests doing next.
 
+pub mod bubble;
 mod tour;
 
 use player::Player;
@@ -25,7 +26,7 @@ pub enum Hint {
 
 /// Returns the hint for the run as it is at the playhead.
 pub fn hint(bench: &Workbench, player: &Player) -> Option<Hint> {
-    if let Some(step) = tour::next_step(player).filter(|_| bench.comparison().is_none()) {
+    if let Some(step) = tour::next_step(player).filter(|_| bench.comparison().is_none() && !bench.has_left_tour) {
         return Some(step);
     }
     let run = player.timeline(0);

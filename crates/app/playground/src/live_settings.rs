@@ -108,7 +108,7 @@ fn producer_commands(before: &Scenario, after: &Scenario) -> Vec<Command> {
         if with_new_workload == *new {
             commands.push(Command::SetWorkload { producer: new.name.clone(), workload: new.workload.clone() });
         } else {
-            commands.extend(actions::restart_producer(new.clone()));
+            commands.extend(actions::restart_by_hand(new.clone()));
         }
     }
     commands

@@ -52,6 +52,8 @@ use work::{Finished, Purpose, Task, Work};
 pub struct Workbench {
     /// The lesson that is being recorded. Undo does not touch it.
     pub recording: Recording,
+    /// Whether the user has closed a hint of the tour.
+    pub has_left_tour: bool,
     setup: Setup,
     history: History,
     work: Option<Work>,
@@ -470,6 +472,10 @@ impl Workbench {
         self.setup.provenance.is_edited |=
             !matches!(work.purpose, Purpose::Open { .. } | Purpose::Undo | Purpose::Redo);
         self.script_view = self.script().view();
+        let icons = self.script().icons();
+        if icons != player.subject().icons {
+            player.set_subject(views::Subject { icons, ..player.subject().clone() });
+        }
         let is_same_run = differs_only_in_view_inputs(player.timeline(0), &version.timelines[0]);
         let baseline = matches!(work.purpose, Purpose::Switch { .. }).then(|| player.as_baseline());
         version.show(player, work.plays);

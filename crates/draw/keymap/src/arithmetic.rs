@@ -5,7 +5,6 @@ use partitioner::encoding::Encoding;
 use partitioner::{Decision, Hashed, SignRule};
 use parts::record::Record;
 use picture::font::{self, Face};
-use picture::marks;
 use picture::{Area, Dash, Icon, Item, Part, Picture, Shade, Tone, text};
 
 use crate::map::{Key, Mapping, Route};
@@ -91,7 +90,7 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, is_staged: 
 
     // The key's chip comes first, on the left.
     let (size, height, longest) = if is_staged { (15.0, 38.0, 170.0) } else { (13.0, 30.0, area.width * 0.22) };
-    let width = (marks::key_chip_width(&key.shown(), size) + 6.0).min(longest).max(40.0);
+    let width = (picture::Font::bold(size).width(&key.shown()) + 30.0).min(longest).max(40.0);
     let (chip, rest) = area.split_left(width, if is_staged { 0.0 } else { 9.0 });
     let chip = Record::new(key.shown(), key.style).parts(Area::around(chip.center(), width, height));
     picture.add(Item::new("arithmetic:key").with_all(chip).cause());

@@ -91,6 +91,11 @@ impl<'a> Plan<'a> {
         self.topic(lane.topic).map_or(lane.area, |topic| topic.frame)
     }
 
+    /// The row for the hidden partitions of a lane's topic.
+    pub fn note(&self, lane: &PlacedLane<'_>) -> Option<Area> {
+        self.topic(lane.topic)?.note
+    }
+
     /// The size of a record.
     pub fn tile(&self) -> Size {
         self.style.tile

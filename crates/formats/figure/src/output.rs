@@ -35,8 +35,6 @@ pub struct Compiled {
     pub last_action: std::ops::Range<u64>,
     /// The layers to draw; `None` for all.
     pub layers: Option<Vec<String>>,
-    /// Those among them that are only the view's defaults. `None` if the author has listed the layers.
-    pub unasked_layers: Option<Vec<String>>,
     pub focus: Option<String>,
     /// The selected item, such as `offset:52000`.
     pub select: Option<String>,

@@ -16,6 +16,7 @@ mod scrub;
 mod upgrade;
 mod writer;
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::Diagnostic;
@@ -113,6 +114,16 @@ impl Script {
     /// Returns the id of the view in the script's first line.
     pub fn view(&self) -> Option<&'static str> {
         editing::view(&self.text)
+    }
+
+    /// Returns the icon of each client that has one, by the client's name.
+    pub fn icons(&self) -> BTreeMap<String, String> {
+        let mut icons = BTreeMap::new();
+        for line in self.text.lines().filter(|line| line.contains("icon")).map(Line::new) {
+            let Some(icon) = line.option("icon") else { continue };
+            icons.extend(line.names().into_iter().map(|name| (name, icon.to_owned())));
+        }
+        icons
     }
 
     pub fn is_sketch(&self) -> bool {

@@ -8,6 +8,7 @@ mod producers;
 mod protocols;
 pub mod removal;
 mod starts;
+pub mod streams;
 mod verb;
 
 use engine::snapshot::ClientProcess;
@@ -20,7 +21,7 @@ pub use consumers::{
     add_consumer, consumer, copy_consumer, has_ended, new_group, start_consumer, stop_consumer, subscribe,
 };
 pub use links::{isolation, link, link_fault, on_links};
-pub use producers::{add_producer, begin, producer, queues_calls, record, restart_producer, write};
+pub use producers::{add_producer, begin, producer, queues_calls, record, restart_by_hand, restart_producer, write};
 pub use protocols::{ProtocolSwitch, library_switch, member_libraries, protocol_switch, remove_lingering};
 pub use starts::Starts;
 pub use verb::{Target, Verb};

@@ -32,5 +32,6 @@ pub use current::current;
 pub use members::{copy_member, names_after};
 pub use protocol::{Protocol, ask_for_assignors};
 pub use titles::{label, title, titles, value_label};
+pub use transactions::set_of_producer as set_transactional_id;
 pub use version::KafkaVersion;
 pub use vocabulary::{SWITCHES, Switch, is_variation};

@@ -28,7 +28,6 @@ use crate::{cluster, timers};
 use analysis::sizing::Sizing;
 
 pub const LAYERS: &[&str] = &["need", "batches", "brokers"];
-pub const SPARE_LAYERS: &[&str] = LAYERS;
 pub const LESSON_LAYERS: &[&str] = &[backlog::BACKLOG];
 
 pub const DEFINITION: Definition = Definition {

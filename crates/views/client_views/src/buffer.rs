@@ -31,7 +31,6 @@ use layout::Layout;
 use model::Model;
 
 pub const LAYERS: &[&str] = &["chart"];
-pub const SPARE_LAYERS: &[&str] = &["chart"];
 
 const PURPOSE: &str = "This view shows the memory in which a producer holds records until they are acknowledged.";
 

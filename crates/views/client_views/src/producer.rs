@@ -20,6 +20,7 @@ mod beats;
 mod forms;
 mod header;
 mod layout;
+mod logs;
 mod model;
 mod pipes;
 mod sending;
@@ -29,15 +30,17 @@ mod summary;
 mod switch;
 
 use messages::tr;
+use parts::Status;
+use parts::frame::Frame;
+use picture::{Area, Item, ItemId};
 use picture::{Picture, Size, Tone};
-use viewkit::logs::{self, RecordIds};
+use viewkit::logs::{RecordIds, keep_name, no_producer, switcher};
 use viewkit::{Definition, Find, Input, moved, shapes};
 
 use layout::Layout;
 use model::{Model, Source};
 
 pub const LAYERS: &[&str] = &["code", "offsets", "empty-partitions"];
-pub const SPARE_LAYERS: &[&str] = &["offsets", "code"];
 
 /// The height of the note about hidden topics.
 const NOTE: f32 = 18.0;
@@ -57,7 +60,7 @@ fn measure(input: &Input<'_>) -> f32 {
         return viewkit::SIZE_MIN.height;
     };
     let model = Model::new(input, source);
-    let body = batching::height(&model).unwrap_or_else(|| Layout::new(&model).preferred_height);
+    let body = batching::height(&model).unwrap_or_else(|| height(&model));
     let has_switches = run.last.producers.len() > 1 || viewkit::header::details(input, LAYERS).is_some();
     viewkit::header::measure(input, body + NOTE * other_topics(input, source).min(1) as f32, has_switches)
 }
@@ -75,9 +78,9 @@ fn draw(input: &Input<'_>) -> Picture {
         return missing(input, tr!("This view shows how a producer picks the partition for each record."));
     };
     let names: Vec<&str> = run.last.producers.iter().map(|producer| &*producer.name).collect();
-    let switcher = (names.len() > 1)
-        .then(|| logs::switcher("producer", &names, &source.producer.name, input.size.width * 0.4, input.subject));
-    viewkit::header::above(input, Vec::from_iter(switcher), LAYERS, &|input| body(input, source))
+    let choice = (names.len() > 1)
+        .then(|| switcher("producer", &names, &source.producer.name, input.size.width * 0.4, input.subject));
+    viewkit::header::above(input, Vec::from_iter(choice), LAYERS, &|input| body(input, source))
 }
 
 fn body<'a>(input: &Input<'a>, source: Source<'a>) -> Picture {
@@ -92,28 +95,59 @@ fn body<'a>(input: &Input<'a>, source: Source<'a>) -> Picture {
     picture
 }
 
+fn height(model: &Model<'_>) -> f32 {
+    let layout = Layout::largest(model);
+    let world = logs::shared_model(model).map(|flow| logs::describe(model, &flow, layout.below.width));
+    Layout::preferred_height(model, world.as_ref())
+}
+
 fn newest_record(model: &Model<'_>) -> Picture {
-    let layout = Layout::new(model);
     let mut picture = Picture::new(model.input.size);
     let mut ids = RecordIds::default();
+    let mut layout = Layout::largest(model);
+    let mut topic = Picture::new(layout.below.size());
+    match logs::shared_model(model).filter(|flow| flow.topic().lane_count() > 0) {
+        Some(flow) => {
+            let world = logs::describe(model, &flow, layout.below.width);
+            let plan;
+            (layout, plan) = Layout::around(model, &world);
+            topic.size = layout.below.size();
+            plan.draw_ground(&mut topic);
+            flow::draw_records(&mut topic, &flow, &plan, &mut ids, &|log, offset, entry| {
+                pipes::amend(model, &layout, log, offset, entry)
+            });
+            sent_batches::draw(&mut topic, &flow, &plan);
+            forms::draw(&mut topic, model, &plan);
+        }
+        None => topic.add(missing_topic(model, topic.size.area().inset(12.0, 8.0))),
+    }
+
     header::draw(&mut picture, model, &layout);
     stations::draw(&mut picture, model, &layout);
-    pipes::draw(&mut picture, model, &layout, &mut ids);
-    forms::draw(&mut picture, model, &layout);
+    pipes::draw_wires(&mut picture, model, &layout);
     switch::draw(&mut picture, model, &layout);
+    picture.insert(topic, layout.below.at(0.0, 0.0));
     let batched = batch::draw(&mut picture, model, &layout, &mut ids);
     pipes::draw_travellers(&mut picture, model, &layout, batched, &mut ids);
     stations::draw_key(&mut picture, model, &layout);
-
-    // The caption of the outlines must avoid all other text.
-    moved::draw_lane_margins(&mut picture, &model.input, &model.moved, &layout.lanes);
-    if picture.tone_of("before").is_none() {
-        picture.add(logs::reserved("before", layout.title, Tone::Dim, false));
-    }
+    keep_name(&mut picture, "forms", layout.below, Tone::Ink);
+    keep_name(&mut picture, moved::BEFORE, layout.below, Tone::Dim);
     picture
+}
+
+fn missing_topic(model: &Model<'_>, room: Area) -> Item {
+    let name = model.source.topic;
+    let frame = Frame::new(name, Some(Status::new(tr!("does not exist"), Tone::Dim)));
+    let area = Area { height: room.height.min(parts::frame::HEADER + 8.0), ..room };
+    let id = ItemId::topic(name).to_string();
+    let label = tr!("{label}: {value}", label = tr!("Topic {topic}", topic = name), value = tr!("does not exist"));
+    Item::new(&id)
+        .with_all(frame.parts(area, area.inset(parts::frame::PADDING, 0.0)).0)
+        .named(&id, Tone::Ink)
+        .label(label)
 }
 
 /// Returns the placeholder picture for a simulation without a producer. It explains the view's purpose.
 pub(crate) fn missing(input: &Input<'_>, purpose: &str) -> Picture {
-    logs::no_producer(input, tr!("There is no producer yet"), purpose)
+    no_producer(input, tr!("There is no producer yet"), purpose)
 }

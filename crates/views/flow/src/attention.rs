@@ -21,7 +21,8 @@ pub struct Attention<'a> {
 impl<'a> Attention<'a> {
     pub fn new(model: &Model<'a>) -> Attention<'a> {
         let subject = model.input.subject;
-        let shared = layout::Attention::new(&model.input).with_partitions(model.moved.partitions());
+        let shared =
+            layout::Attention::new(&model.input).with_partitions(model.moved.partitions().chain(model.attended));
         let focus = subject.focus.as_deref().map(|focus| focus.trim_end_matches(analysis::topics::WHOLE));
         let focus = focus.and_then(|focus| logs::focused_topic(model.run.last, focus));
         Attention { shared, focus }

@@ -51,6 +51,8 @@ pub struct Model<'a> {
     pub moved: MovedKeys,
     pub owners: Owners,
     pub followed: Option<Followed<'a>>,
+    /// A partition that keeps its lane however little room there is.
+    pub attended: Option<(&'a str, u32)>,
     pub spans: Vec<Span<'a>>,
     /// Offsets before a reader's start that compaction has emptied.
     pub emptied: Vec<Span<'a>>,
@@ -180,6 +182,7 @@ impl<'a> Model<'a> {
             moved,
             owners: Owners::default(),
             followed: None,
+            attended: None,
             spans: Vec::new(),
             emptied: Vec::new(),
             incidents: incidents::open(input),

@@ -88,13 +88,9 @@ fn describe(
     label.extend(details.map(|detail| tr!(", {detail}")));
     client.item = offers.attach(client.item.label(label));
     client.is_selected = model.input.subject.selection.as_ref() == Some(&id);
-    client.state = Some(match (now.process, now.state, now.client_state) {
-        (ClientProcess::Crashed, ..) => State::Crashed,
-        (ClientProcess::Frozen, ..) => State::Paused,
-        (_, ProducerState::Closed, _) => State::Absent,
-        (.., Some(ClientState::FatalError)) => State::Fenced,
-        _ if client.status.as_ref().is_some_and(|status| status.tone == Tone::Accent) => State::New,
-        _ => State::Running,
+    client.state = Some(match look(now) {
+        State::Running if client.status.as_ref().is_some_and(|status| status.tone == Tone::Accent) => State::New,
+        state => state,
     });
     producer.wait.iter().for_each(|wait| wait.attach(&model.input, &mut client));
     add_traffic(model, producer, &mut client, topics, ids);
@@ -209,4 +205,15 @@ fn buttons(model: &Model<'_>, (id, name): (&str, &str), offers: &Offers) -> Vec<
         buttons[..=first].rotate_right(1);
     }
     buttons.into_iter().filter_map(|verbs| offers.button(id, name, verbs)).collect()
+}
+
+/// How a producer's avatar looks.
+pub fn look(now: &ProducerSnapshot) -> State {
+    match (now.process, now.state, now.client_state) {
+        (ClientProcess::Crashed, ..) => State::Crashed,
+        (ClientProcess::Frozen, ..) => State::Paused,
+        (_, ProducerState::Closed, _) => State::Absent,
+        (.., Some(ClientState::FatalError)) => State::Fenced,
+        _ => State::Running,
+    }
 }

@@ -59,7 +59,6 @@ use placement::Placement;
 use scope::Scope;
 
 pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers", "followers", "setup"];
-pub const SPARE_LAYERS: &[&str] = &["times", "waits"];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, "heartbeats", SUMMARY, ROLES];
 const SUMMARY: &str = "summary";
 const ROLES: &str = "roles";

@@ -23,7 +23,7 @@ pub fn choices(current: &str) -> impl Iterator<Item = (&'static str, &'static st
 pub fn switch_producer(spec: &ProducerSpec, library: &str) -> Vec<Command> {
     let mut spec = spec.clone();
     variation::set_library(&mut spec, library);
-    actions::restart_producer(spec)
+    actions::restart_by_hand(spec)
 }
 
 /// Returns the menu entry that opens the search of all libraries, to restart a producer with one of them.

@@ -1,8 +1,6 @@
-//! Partition logs as the `topic` and `producer` views read and draw them.
+//! Partition logs as the views read them.
 
 mod controls;
-mod lane;
-mod overflow;
 mod tiles;
 
 use analysis::topics::StoredLog;
@@ -15,9 +13,6 @@ use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks};
 pub use analysis::bundles::Bundle;
 pub use analysis::topics::{focused_topic, key_label};
 pub use controls::{place_right, switcher};
-pub(crate) use lane::CHIP_PARTS;
-pub use lane::{Cells, Lane, key_width, record_chip};
-pub use overflow::Overflow;
 pub use tiles::{RecordIds, is_placeholder, tile};
 
 use crate::{Find, Input, Press, Run, click, offer_entry};

@@ -5,10 +5,8 @@
 //!
 //! Item names: `rerouted` (the records of moved keys) and `before` (the outlines in their old partitions).
 
-mod arrow;
 mod captions;
 mod glide;
-mod margin;
 mod records;
 mod strip;
 
@@ -18,10 +16,13 @@ pub use analysis::comparison::{Keys, MovedKey, MovedPartition, Owners};
 
 use crate::Input;
 pub use analysis::{Change, Other, Placements};
+pub use captions::former_note;
 pub use glide::{clear_way, has_marks, match_sends, sent_name};
-pub use margin::{CAPTION_HEIGHT, Margin, NAME as BEFORE, draw_lane_margins, draw_margins, former_note};
-pub use records::{MovedKeys, NAME, TAGGED_HEIGHT, select, tags};
+pub use records::{MovedKeys, NAME, select, tags};
 pub use strip::{STRIP_HEIGHT, Side, above_strip, measure_strip, strip};
+
+/// The name by which lessons refer to all outlines.
+pub const BEFORE: &str = "before";
 
 impl<'a> Input<'a> {
     /// The input for a picture of one of the runs. Later runs are compared with the first.

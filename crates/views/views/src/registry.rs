@@ -157,31 +157,6 @@ impl View {
         }
     }
 
-    /// The layers that spare room adds, in this order. A slide drops them in the reverse order.
-    pub fn spare_layers(self) -> &'static [&'static str] {
-        match self {
-            View::Keys
-            | View::Board
-            | View::Topic
-            | View::Overview
-            | View::Transaction
-            | View::Pipeline
-            | View::Consumer
-            | View::Group
-            | View::Timeline
-            | View::Replication
-            | View::Cluster
-            | View::Storage => &[],
-            View::Producer => producer::SPARE_LAYERS,
-
-            View::Sequence => sequence::SPARE_LAYERS,
-
-            View::Buffer => buffer::SPARE_LAYERS,
-
-            View::Sizing => sizing::SPARE_LAYERS,
-        }
-    }
-
     /// Layers that are drawn only where a lesson names them. Neither "Details" nor `layers="all"` turns them on.
     pub fn lesson_layers(self) -> &'static [&'static str] {
         match self {

@@ -167,7 +167,7 @@ impl FigureBody for ExerciseStage {
         }
         self.state.refusal.borrow_mut().take_if(|_| self.refused_in.get() != page.number);
         let (parts, label) =
-            (view::bar_parts(&self.state.options.borrow()), session.read(|player| view_title(player.view())));
+            (view::figure_bar_parts(&self.state.options.borrow()), session.read(|player| view_title(player.view())));
         let stage = Rc::clone(&self);
         let on_action = Callback::from(move |action| match action {
             Action::Skip(_) => {

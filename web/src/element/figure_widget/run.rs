@@ -189,7 +189,7 @@ impl FigureBody for RunStage {
 
     fn pieces(self: Rc<Self>) -> Pieces {
         let (run, session, stage) = (self.run(), self.session.clone(), Rc::clone(&self));
-        let (parts, generation) = (view::bar_parts(&self.state.options.borrow()), self.state.generation.get());
+        let (parts, generation) = (view::figure_bar_parts(&self.state.options.borrow()), self.state.generation.get());
         let label = session.read(|player| view_title(player.view()));
         // The time bar stays for a choice without actions, so that the widget keeps its height.
         let has_time_bar = run.compiled.has_actions || self.alternatives.have_actions();

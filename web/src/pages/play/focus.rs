@@ -8,10 +8,6 @@ pub const PICTURE: &str = ".play-stage :is(button, input, [role=tree], .maker-pr
 pub const COMMAND_LINE: &str = ".play .terminal textarea";
 pub const SCRIPT: &str = ".script-text textarea";
 pub const MORE_TOOLS: &str = ".play-more summary";
-/// The CSS selector for the Terminal button. On a phone, it selects the menu that contains the button.
-pub const DOCK_BUTTON: &str = ".play-terminal, .play-more summary";
-/// The CSS selector for the Script button. On a phone, it selects the menu that contains the button.
-pub const SCRIPT_BUTTON: &str = ".play-script, .play-more summary";
 
 /// Returns the first element that matches a CSS selector.
 pub fn find<T: JsCast>(selector: &str) -> Option<T> {

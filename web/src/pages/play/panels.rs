@@ -63,8 +63,7 @@ fn use_dock_focus(open: Option<Tab>) {
         (None, Some(TERMINAL)) => focus::move_to(focus::COMMAND_LINE),
         // Focusing the text itself would raise a phone's keyboard over the picture.
         (None, Some(Tab::Script)) => focus::move_to(".play .drawer-panel"),
-        (Some(Tab::Script), None) => focus::move_to(focus::SCRIPT_BUTTON),
-        (Some(_), None) => focus::move_to(focus::DOCK_BUTTON),
+        (Some(_), None) => focus::move_to(focus::MORE_TOOLS),
         _ => {}
     });
 }

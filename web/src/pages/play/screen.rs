@@ -1,5 +1,6 @@
 //! Lays the playground out: toolbar, picture or preview, time bar and dock.
 
+use super::hint::HintBubble;
 use std::rc::Rc;
 
 use course::Severity;
@@ -237,7 +238,13 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect }: &StageProps) ->
     let editor = use_memo(playground.clone(), deciding_config::editor);
     let config_editor = watched.is_none().then(|| Callback::clone(&editor));
     // The toolbar's menu has the shortcuts and the pace, but a finding is also shown on a page without the toolbar.
-    let parts = BarParts { help: watched.is_some(), branches: false, pace: false, ..BarParts::ALL };
+    let parts = BarParts {
+        help: watched.is_some(),
+        branches: false,
+        pace: false,
+        is_folded: watched.is_none(),
+        ..BarParts::ALL
+    };
     let marks = watched.clone().map(|watched| html! { <FaultMarks ..watched /> });
     html! {
         <div class="play-main">
@@ -246,6 +253,7 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect }: &StageProps) ->
                 if watched.is_some() {
                     <ProgressDialog playground={playground.clone()} />
                 } else {
+                    <HintBubble playground={playground.clone()} />
                     <Cards playground={playground.clone()} {figure_box} {onsheet} {oninspect} />
                 }
             </div>

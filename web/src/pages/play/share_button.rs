@@ -170,7 +170,7 @@ fn RunDialog(RunDialogProps { playground, preview, typed_title, onclose }: &RunD
     let switches = html! { if is_figure { { switch_list(playground) } } };
     let view = html! {
         if !is_as_written {
-            <div class="share-view"><span aria-hidden="true">{ "View" }</span><ViewTabs session={playground.session()} offered={Offered::All} compact=true /></div>
+            <div class="share-view"><span aria-hidden="true">{ "View" }</span><ViewTabs session={playground.session()} offered={Offered::All} /></div>
         }
     };
     let files = files(playground, &name);

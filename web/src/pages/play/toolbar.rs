@@ -1,4 +1,4 @@
-//! The bar above the picture: the views, Add, the examples, undo and redo, the dock, more tools and Share.
+//! The bar above the picture: the views, the examples, Undo, Add, Present, more tools and Share.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use playground::Workbench;
@@ -24,8 +24,6 @@ use super::share_button::ShareButton;
 use super::sheets::Sheet;
 use super::version::{OtherVersion, VersionPicker};
 
-/// Below this width the view tabs become a drop-down list.
-const TABS_WIDTH_MIN: u32 = 990;
 /// Below this width most buttons move into the "…" menu.
 const BUTTONS_WIDTH_MIN: u32 = 700;
 
@@ -62,6 +60,9 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     });
     let is_writing = playground.draft().is_some() || props.drawer.open == Some(Tab::Script);
     let is_preview_in_bar = check.is_some() || (is_writing && !is_narrow);
+    let (can_undo, can_redo) =
+        use_selector(playground, Rate::Table, |it| it.read(|bench, _| bench.can_undo_and_redo()));
+    let undo = props.step(Icon::Undo, "Undo", can_undo, Workbench::undo);
     let recorded = playground.clone();
     let record = onsheet.reform(move |_| {
         // The caption is about the moment at which the button was pressed.
@@ -75,7 +76,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 <p class="play-title"><b>{ "Preview" }</b>{ " The figure as readers will see it" }{ if check.has_panels { ". Scroll down for its panel." } else { "" } }</p>
             } else {
                 <div class="play-views">
-                    <ViewTabs session={playground.session()} offered={Offered::All} compact={width < TABS_WIDTH_MIN} />
+                    <ViewTabs session={playground.session()} offered={Offered::All} />
+                    if !is_narrow { <ExamplesButton ..props.clone() /> }
                 </div>
             }
             if let Some(buttons) = finding { { buttons.clone() } }
@@ -83,10 +85,16 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             if compares { { mode_button(Icon::Compare, "Comparing", props.opens(Sheet::Compare)) } }
             if is_recording { { mode_button(Icon::Record, "Caption", record.clone()) } }
             if is_preview_in_bar { <PreviewButton ..props.clone() /> }
+            if !is_narrow && check.is_some() { <ExamplesButton ..props.clone() /> }
+            if !is_narrow && (can_undo || can_redo) { { undo.clone() } }
             if check.is_none() && finding.is_none() { <AddMenu playground={playground.clone()} /> }
-            if !is_narrow { <MainButtons ..props.clone() /> }
+            if !is_narrow { { present_button(check.as_ref()) } }
             <MoreMenu playground={playground.clone()} is_live={check.is_none()}>
-                if is_narrow { <MainButtons ..props.clone() /><hr /> }
+                if is_narrow { <ExamplesButton ..props.clone() />{ present_button(check.as_ref()) }{ undo } }
+                { props.step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
+                { props.dock_entry("Script", Tab::Script) }
+                { props.dock_entry("Terminal", TERMINAL) }
+                <hr />
                 if !is_preview_in_bar { <PreviewButton ..props.clone() /> }
                 { entry("Events and metrics", props.toggles(Tab::Events)) }
                 { entry("Settings", props.opens(Sheet::Settings(None))) }
@@ -110,42 +118,46 @@ impl ToolbarProps {
         let drawer = self.drawer.dispatcher();
         Callback::from(move |_| drawer.dispatch(DrawerAction::Toggle(tab)))
     }
-}
 
-/// What a wide bar shows, and a narrow one lists in its menu.
-#[component]
-fn MainButtons(props: &ToolbarProps) -> Html {
-    let (title, (can_undo, can_redo)) = use_selector(&props.playground, Rate::Table, |playground| {
-        playground.read(|bench, _| (format!("Now open: {}", bench.title()), bench.can_undo_and_redo()))
-    });
-    let step = |icon: Icon, label: &'static str, is_possible: bool, job: fn(&mut Workbench, &mut player::Player)| {
-        let playground = props.playground.clone();
+    fn dock_entry(&self, label: &'static str, tab: Tab) -> Html {
+        let expanded = (self.drawer.open == Some(tab)).to_string();
+        html! { <button type="button" aria-expanded={expanded} onclick={self.toggles(tab)}>{ label }</button> }
+    }
+
+    /// Undo or Redo.
+    fn step(
+        &self,
+        icon: Icon,
+        label: &'static str,
+        is_possible: bool,
+        job: fn(&mut Workbench, &mut player::Player),
+    ) -> Html {
+        let playground = self.playground.clone();
         html! {
             <button type="button" class="play-tool play-step" aria-label={label} title={label} aria-disabled={(!is_possible).to_string()}
                 onclick={move |_| playground.update(job)}>{ icon.html() }<span>{ label }</span></button>
         }
-    };
+    }
+}
+
+#[component]
+fn ExamplesButton(props: &ToolbarProps) -> Html {
+    let title =
+        use_selector(&props.playground, Rate::Table, |it| it.read(|bench, _| format!("Now open: {}", bench.title())));
     html! {
-        <>
-            if let Some(check) = &props.check {
-                <button type="button" class="play-tool" aria-label="Present" title="Present" data-present={WIDGET_ID} disabled={!check.is_drawn}>
-                    { icon(SCREEN) }<span>{ "Present" }</span>
-                </button>
-            }
-            <button type="button" class="play-tool play-examples" aria-haspopup="dialog" {title} onclick={props.opens(Sheet::Scenarios)}>
-                { "Examples" }{ Icon::Down.html() }
-            </button>
-            { step(Icon::Undo, "Undo", can_undo, Workbench::undo) }
-            { step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
-            <button type="button" class="play-tool play-script" aria-label="Script" title="This run as text"
-                aria-expanded={(props.drawer.open == Some(Tab::Script)).to_string()} onclick={props.toggles(Tab::Script)}>
-                { Icon::Code.html() }<span>{ "Script" }</span>
-            </button>
-            <button type="button" class="play-tool play-terminal" aria-label="Terminal" title="Terminal, events and other panels"
-                aria-expanded={(props.drawer.open == Some(TERMINAL)).to_string()} onclick={props.toggles(TERMINAL)}>
-                { Icon::Terminal.html() }<span>{ "Terminal" }</span>
-            </button>
-        </>
+        <button type="button" class="play-tool play-examples" aria-haspopup="dialog" {title} onclick={props.opens(Sheet::Scenarios)}>
+            { "Examples" }{ Icon::Down.html() }
+        </button>
+    }
+}
+
+/// Presents the preview while that is shown, and otherwise the live run.
+fn present_button(check: Option<&Check>) -> Html {
+    html! {
+        <button type="button" class="play-tool" aria-label="Present" title="Present" data-present={check.map_or("", |_| WIDGET_ID)}
+            disabled={check.is_some_and(|check| !check.is_drawn)}>
+            { icon(SCREEN) }<span>{ "Present" }</span>
+        </button>
     }
 }
 

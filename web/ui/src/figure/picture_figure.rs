@@ -143,7 +143,7 @@ impl Motion {
     }
 
     fn set_stage(&self, stage: Stage) {
-        let room = stage.fixed(None);
+        let room = stage.fixed();
         self.surface.set_factor(room.factor);
         if self.size.replace(room.size) != room.size {
             self.drawn().iter().for_each(|picture| self.jump(picture));

@@ -12,7 +12,7 @@ use crate::controls::{Choice, Select};
 use crate::language::use_language;
 use crate::session::{Rate, Session, use_selector};
 
-/// The playground's tabs, which are named for what they show.
+/// The first views in the playground's list, which are named for what they show.
 const MAIN_TABS: [(View, &str); 5] = [
     (View::Overview, "Overview"),
     (View::Keys, "Keys"),
@@ -24,7 +24,7 @@ const MAIN_TABS: [(View, &str); 5] = [
 /// Which views get a tab.
 #[derive(Clone, PartialEq)]
 pub enum Offered {
-    /// The playground's five, and all others under "More".
+    /// All views in one drop-down list, with the playground's five first.
     All,
     /// These, and the others that suit the scenario are listed under "More views".
     First(Rc<[View]>),
@@ -73,7 +73,7 @@ pub fn ViewTabs(props: &ViewTabsProps) -> Html {
         let label = if offers_all { title(*view).to_owned() } else { tr!("{title} view", title = title(*view)) };
         Choice::new(view.id(), label)
     };
-    if props.compact {
+    if props.compact || offers_all {
         let choices: Rc<[Choice]> = tabs.iter().chain(&more).map(choice).collect();
         return html! { <div class="view-picker"><Select legend={tr!("View")} quiet=true {choices} selected={current.id()} {onselect} /></div> };
     }
@@ -91,7 +91,7 @@ pub fn ViewTabs(props: &ViewTabsProps) -> Html {
             </button>
         }
     };
-    let heading = Choice::new("", if offers_all { "More" } else { tr!("More views") });
+    let heading = Choice::new("", tr!("More views"));
     let choices: Rc<[Choice]> = [heading].into_iter().chain(more.iter().map(choice)).collect();
     let selected = if more.contains(&current) { current.id() } else { "" };
     html! {

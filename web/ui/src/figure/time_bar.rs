@@ -8,7 +8,9 @@ use player::PaceMode;
 use player::Player;
 use presentation::figure::time_bar::{SPEEDS, speed_name};
 use views::View;
-use yew::{AttrValue, Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
+use yew::{
+    AttrValue, Callback, Html, Properties, classes, component, html, use_effect_with, use_node_ref, use_state_eq,
+};
 
 use super::keys;
 use super::replay::replaying;
@@ -41,10 +43,13 @@ pub struct BarParts {
     pub branches: bool,
     /// The button that lists the keyboard shortcuts.
     pub help: bool,
+    /// Whether it shows only play and the track, until "…" is pressed.
+    pub is_folded: bool,
 }
 
 impl BarParts {
-    pub const ALL: BarParts = BarParts { play: true, step: true, speed: true, pace: true, branches: true, help: true };
+    pub const ALL: BarParts =
+        BarParts { play: true, step: true, speed: true, pace: true, branches: true, help: true, is_folded: false };
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -120,9 +125,12 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     use_effect_with(bar.clone(), |bar| bar.get().iter().for_each(colors::adopt));
     let (glyph, label) =
         if status.is_playing { (PAUSE, tr!("Pause" as "playback")) } else { (PLAY, tr!("Play" as "playback")) };
+    let is_unfolded = use_state_eq(|| false);
+    // Constant speed is a mode, and its button is the way out of it.
+    let is_folded = parts.is_folded && !*is_unfolded && status.pace != Some(PaceMode::Even);
     let (toggled, opened) = (props.clone(), dialog.clone());
     html! {
-        <div class="time" part="time" ref={bar}>
+        <div class={classes!("time", is_folded.then_some("folded"))} part="time" ref={bar}>
             if parts.play {
                 <button type="button" class="time-play" aria-label={label} title={format!("{label} ({})", tr!("Space" as "keyboard key"))} onclick={move |_| toggled.toggle_play()}>
                     { icon(glyph) }
@@ -153,6 +161,10 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             }
             if parts.help {
                 <button type="button" class="time-button time-help" aria-label={tr!("Keyboard shortcuts")} title={format!("{} (?)", tr!("Keyboard shortcuts"))} onclick={move |_| help::open(&opened)}>{ "?" }</button>
+            }
+            if parts.is_folded {
+                <button type="button" class="time-button time-more" aria-label={tr!("More playback controls")} title={tr!("More playback controls")}
+                    aria-expanded={aria(!is_folded)} onclick={move |_| is_unfolded.set(is_folded)}>{ icon(picture::Icon::More.path()) }</button>
             }
             if let Some(problem) = problem {
                 <p class="time-problem" role="alert" lang="en">{ problem.to_string() }</p>

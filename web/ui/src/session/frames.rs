@@ -90,13 +90,13 @@ impl Inner {
     pub(super) fn room(&self, player: &mut Player) -> Option<Room> {
         let stage = self.describe_figure(player)?;
         // A player cannot choose a room while a copy of it is being changed.
-        Some(player.room().unwrap_or_else(|| stage.fixed(None)))
+        Some(player.room().unwrap_or_else(|| stage.fixed()))
     }
 
     /// Makes the frame that painters show.
     pub(super) fn draw(&self) -> Option<Rc<Picture>> {
         let mut player = self.player.borrow_mut();
-        let Room { size, factor, .. } = self.room(&mut player)?;
+        let Room { size, factor } = self.room(&mut player)?;
         self.factor.set(factor);
         let mut picture = player.picture(size);
         // Off screen there are no further frames, and a printout must not show the start of a blend.

@@ -128,9 +128,8 @@ impl FigureRun {
         slices::at_once(self.rewind(&mut start));
         player.set_view(self.view);
         let Subject { options, language, .. } = player.subject().clone();
-        // An exercise's text may mention any layer, and more detail could give an answer away.
         let subject = self.subject(Subject { options, language, ..Subject::default() });
-        player.set_subject(Subject { leeway: Leeway::Factor, ..subject });
+        player.set_subject(subject);
         set_words(player, &self.words);
         let timelines = player.runs.timelines().to_vec();
         let start = start.runs.position();
@@ -213,8 +212,7 @@ impl FigureRun {
     }
 
     fn subject(&self, mut subject: Subject) -> Subject {
-        let Compiled { runs, layers, unasked_layers, focus, select, headline, lead, labels, icons, .. } =
-            &self.compiled;
+        let Compiled { runs, layers, focus, select, headline, lead, labels, icons, .. } = &self.compiled;
         let options = &mut subject.options;
         options.headline = headline.as_deref().and_then(analysis::CostMetric::from_id).or(options.headline);
         options.is_headline_implied = self.compiled.is_headline_implied;
@@ -236,7 +234,7 @@ impl FigureRun {
             adjustable: Some(Vec::new()),
             declares_added: self.compiled.is_hand_built,
             layers: layers.clone(),
-            leeway: unasked_layers.clone().map_or(Leeway::Factor, |unasked| Leeway::Layers { unasked }),
+            leeway: Leeway::Factor,
             ..subject
         }
     }

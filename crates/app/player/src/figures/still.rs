@@ -209,7 +209,7 @@ impl Still {
             }
             Drawn::Keys(_) | Drawn::Sketch(_) => None,
         };
-        let room = room.unwrap_or_else(|| stage.fixed(None));
+        let room = room.unwrap_or_else(|| stage.fixed());
         (without_controls(staged.draw(room.size)), room.factor)
     }
 

@@ -141,22 +141,10 @@ impl ActState {
             board,
             symptom: self.opening.symptom.clone(),
             layers: self.opening.layers.clone().or(written.layers),
-            leeway: self.leeway(),
+            leeway: if self.script().act.steps.is_empty() { Leeway::Factor } else { Leeway::Fixed },
             earlier_keys: self.keys_of_earlier_acts(),
             language: before.language,
             ..written
-        }
-    }
-
-    /// A text is written for the layers of its step. A run without steps may have as much detail as there is room for.
-    fn leeway(&self) -> Leeway {
-        let act = self.script().act;
-        if !act.steps.is_empty() {
-            Leeway::Fixed
-        } else if self.opening.sandbox.is_some() && self.opening.layers.is_none() {
-            Leeway::Layers { unasked: act.layers.clone().unwrap_or_default() }
-        } else {
-            Leeway::Factor
         }
     }
 

@@ -34,10 +34,9 @@ impl Viewport {
             if !self.building.is_under_way() {
                 if let Some((extent, definition)) = self.missing_animation(runs, stop) {
                     self.begin_animation(extent, definition);
-                } else if self.fit() {
-                    // The room is measured on an animation, and other layers then need an animation of their own.
-                    continue;
                 } else {
+                    // The room is measured on an animation.
+                    self.fit();
                     break;
                 }
             }

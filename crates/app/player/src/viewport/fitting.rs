@@ -26,8 +26,6 @@ pub enum Validity {
 pub struct Fitting {
     /// `None` while nothing shows the picture on screen.
     stage: Option<Stage>,
-    /// The subject's own layers, before the room has changed them.
-    own_layers: Option<Vec<String>>,
     room: Option<Room>,
     /// The numbers of runs, brokers, partitions and clients that the room was chosen for.
     counts: [usize; 4],
@@ -77,36 +75,23 @@ impl Viewport {
         self.fitting.doubt(Validity::Doubtful);
     }
 
-    /// Gives a new subject the layers of the present room, unless the subject asks for other layers.
-    pub(super) fn adopt_layers(&mut self, subject: &mut Subject) {
+    /// A subject with other layers needs its room chosen anew.
+    pub(super) fn doubt_room_for(&mut self, subject: &Subject) {
         let shown = &self.options.subject;
-        let is_same_choice = subject.layers == self.fitting.own_layers
+        let is_same_choice = subject.layers == shown.layers
             && subject.leeway == shown.leeway
             && subject.options.shows_details == shown.options.shows_details;
-        if is_same_choice {
-            subject.layers.clone_from(&shown.layers);
-            self.fitting.doubt(Validity::Doubtful);
-        } else {
-            self.fitting.own_layers.clone_from(&subject.layers);
-            self.fitting.doubt(Validity::Outdated);
-        }
+        self.fitting.doubt(if is_same_choice { Validity::Doubtful } else { Validity::Outdated });
     }
 
-    /// Returns to the subject's own layers, because those of the room belong to another view.
     pub(super) fn forget_room(&mut self) {
-        self.options.subject.layers.clone_from(&self.fitting.own_layers);
         self.fitting.room = None;
         self.fitting.doubt(Validity::Outdated);
     }
 
-    /// The subject without the changes of the room.
-    pub(super) fn own_subject(&self) -> Subject {
-        Subject { layers: self.fitting.own_layers.clone(), ..self.options.subject.clone() }
-    }
-
-    /// Chooses the room if that is due. Returns whether the layers have changed, which needs another animation.
-    pub(super) fn fit(&mut self) -> bool {
-        let Some(room) = self.choose_room() else { return false };
+    /// Chooses the room if that is due.
+    pub(super) fn fit(&mut self) {
+        let Some(room) = self.choose_room() else { return };
 
         // On the same stage, the picture glides to its new scale.
         let has_new_size = self.fitting.room.as_ref().is_some_and(|before| before.size != room.size);
@@ -117,14 +102,7 @@ impl Viewport {
             self.blend();
         }
 
-        // Beats depend on the layers.
-        let has_new_layers = room.layers != self.options.subject.layers;
-        if has_new_layers {
-            self.options.subject.layers.clone_from(&room.layers);
-            self.invalidate();
-        }
         self.fitting.room = Some(room);
-        has_new_layers
     }
 
     /// Returns `None` if the present room is to stay.
@@ -134,9 +112,8 @@ impl Viewport {
             return None;
         }
         let validity = std::mem::replace(&mut self.fitting.validity, Validity::Valid);
-        let subject = self.own_subject();
-        if subject.leeway == views::Leeway::Fixed {
-            return Some(stage.fixed(subject.layers));
+        if self.options.subject.leeway == views::Leeway::Fixed {
+            return Some(stage.fixed());
         }
 
         let view = self.options.view;
@@ -148,11 +125,11 @@ impl Viewport {
             let counts = counts(input);
             let may_stay = validity == Validity::Doubtful && counts == earlier_counts;
             // The smallest room cannot become any smaller, whether it fits or not.
-            let stays = |room: &Room| (room.factor == 1.0 && room.layers == subject.layers) || room.fits(&probe);
+            let stays = |room: &Room| room.factor == 1.0 || room.fits(&probe);
             if may_stay && present.as_ref().is_some_and(stays) {
                 return (None, counts);
             }
-            (Some(stage.fit(&subject, view.spare_layers(), &probe)), counts)
+            (Some(stage.fit(input.subject, &probe)), counts)
         })?;
         self.fitting.counts = counts;
         room
@@ -171,15 +148,9 @@ struct ViewProbe<'a> {
     overlay: Option<&'a dyn Overlay>,
 }
 
-impl ViewProbe<'_> {
-    fn subject(&self, room: &Room) -> Subject {
-        Subject { layers: room.layers.clone(), ..self.input.subject.clone() }
-    }
-}
-
 impl Probe for ViewProbe<'_> {
     fn height(&self, room: &Room) -> f32 {
-        let input = Input { size: room.size, subject: &self.subject(room), ..*self.input };
+        let input = Input { size: room.size, ..*self.input };
         let height = match self.overlay {
             Some(overlay) => overlay.measure_view(self.view, &input),
             None => self.view.measure(&input),
@@ -188,7 +159,7 @@ impl Probe for ViewProbe<'_> {
     }
 
     fn losses(&self, room: &Room) -> u64 {
-        let input = Input { size: room.size, subject: &self.subject(room), ..*self.input };
+        let input = Input { size: room.size, ..*self.input };
         let Some(overlay) = self.overlay else { return omitted_things(&self.view.draw(&input).unwrap_or_default()) };
         let picture = overlay.draw_view(self.view, &input);
         omitted_things(&picture) + overlay.missing_notes(&picture)

@@ -68,13 +68,12 @@ fn the_side_before_compaction_has_keys_too() {
 }
 
 #[test]
-fn a_batch_is_neither_the_sticky_count_nor_one_line() {
+fn a_batch_is_neither_the_sticky_count_nor_what_is_in_sight() {
     let [_, single] = pictures("producer layers=offsets\ntopic t partitions=1\np send t every=1s count=5");
     assert_eq!(crate::support::narration(&single).kind, "batched");
     assert!(said(&single, "batch").contains("Sticky: 350"));
-    let [_, wrapped] = pictures("producer layers=offsets\ntopic t partitions=1\np send t count=20");
-    let frame = &wrapped.item("sent:t-0@0").unwrap().parts;
-    assert!(frame.len() > 1 && !frame.iter().any(|part| matches!(part.shape, Shape::Rect { .. })));
+    let [_, long] = pictures("producer layers=offsets\ntopic t partitions=1\np send t count=20");
+    assert_eq!(long.item("sent:t-0@0").unwrap().label.as_deref(), Some("One batch of 20 records"));
 }
 
 #[test]

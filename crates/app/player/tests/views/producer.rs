@@ -115,7 +115,10 @@ fn outlines_show_where_moved_keys_went_before() {
         let picture = draw(&mut player, format.size);
         let old_lane =
             |number: u32| picture.item(&format!("before:cust-{number}")).and_then(|item| item.parent.clone());
-        let expected = [Some(1), Some(1), Some(1), None, Some(0), Some(3)];
+        // The narrowest lanes have one outline for the three keys of P1.
+        let others = if format.name == "narrow" { None } else { Some(1) };
+        assert_eq!(shows(&picture, "3 keys"), others.is_none());
+        let expected = [Some(1), others, others, None, Some(0), Some(3)];
         let expected = expected.map(|lane| lane.map(|lane| format!("partition:orders-{lane}")));
         assert_eq!([1, 2, 3, 4, 5, 6].map(old_lane), expected, "{}", format.name);
     }

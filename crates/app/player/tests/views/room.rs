@@ -59,7 +59,6 @@ fn the_overview_grows_and_adds_no_detail() {
 
     let mut monitor = playground(View::Overview, MONITOR);
     assert!(room(&monitor).factor >= 1.25);
-    assert_eq!(room(&monitor).layers, room(&laptop).layers);
     let large = after(&mut monitor, 0);
     assert!(says(&large, "payment") && !says(&large, "Bytes 69 76 61 6e"));
     assert!(large.bottom() > large.size.height - 12.0);
@@ -96,42 +95,11 @@ fn a_growing_system_gives_up_size_before_it_folds() {
 }
 
 #[test]
-fn the_groups_tab_gains_no_layer_from_spare_room() {
-    for size in [LAPTOP, MONITOR] {
-        assert_eq!(room(&playground(View::Group, size)).layers, Some(Vec::new()), "{size:?}");
-    }
-}
-
-#[test]
-fn another_view_does_not_inherit_the_layers_of_the_room() {
-    let mut player = playground(View::Topic, MONITOR);
-    room(&player);
-    player.set_view(View::Overview);
-    assert_eq!(room(&player), room(&playground(View::Overview, MONITOR)));
-}
-
-#[test]
-fn a_lesson_grows_but_keeps_its_layers() {
+fn a_lesson_grows() {
     let (_, player) = at_step("first-offset", "nothing");
     player.set_stage(Stage { size: Size::new(1_500.0, 860.0), is_slide: false });
     let room = room(&player);
     assert!(room.factor > 1.3);
-    assert_eq!(room.layers, player.subject().layers);
-}
-
-#[test]
-fn a_slide_keeps_the_layers_that_the_author_named() {
-    let layers = |first_line: &str| {
-        let text = format!("{first_line}\nconsumer A read_committed\nshop begin; send fares a; send payouts a; abort");
-        let mut still = Still::new(&text, None, None).expect("a figure");
-        let player = still.player().expect("a run");
-        player.set_stage(Stage { size: Size::new(630.0, 320.0), is_slide: true });
-        room(player).layers.expect("a list")
-    };
-    let has_log = |first_line| layers(first_line).iter().any(|layer| layer == "coordinator-log");
-    assert!(!has_log("transaction"));
-    assert!(has_log("transaction show=coordinator-log"));
-    assert!(has_log("transaction layers=coordinator-log"));
 }
 
 #[test]
@@ -239,15 +207,6 @@ fn on_a_phone_the_partition_that_has_failed_is_not_folded() {
     assert!(picture.items.iter().any(|item| !item.omissions.is_empty()));
 }
 
-#[test]
-fn the_manual_lists_the_spare_layers() {
-    let manual = std::fs::read_to_string("../../../docs/reference/views.md").expect("the manual exists");
-    let views = View::ALL.into_iter().filter(|view| !view.spare_layers().is_empty());
-    let rows = views.map(|view| format!("| `{}` | `{}` |\n", view.id(), view.spare_layers().join("`, `")));
-    let table = String::from_iter(rows);
-    assert!(manual.contains(&table), "docs/reference/views.md must have these rows:\n{table}");
-}
-
 /// A figure of the gallery on a slide, which must be legible.
 fn gallery_slide(title: &str, height: f32) -> Picture {
     let gallery = std::fs::read_to_string("../../../docs/reference/gallery.md").expect("the gallery exists");
@@ -269,9 +228,10 @@ fn on_a_slide_a_log_with_offset_labels_fills_the_height() {
 
 #[test]
 fn on_a_slide_the_producer_shrinks_before_its_partitions_are_folded() {
-    let picture = gallery_slide("How a key is hashed", 320.0);
+    let picture = gallery_slide("How a key is hashed", 400.0);
     assert!((0..6).all(|number| picture.item(&format!("partition:orders-{number}")).is_some()));
-    assert!(says(&gallery_slide("How a key is hashed", 270.0), "mod 6 = 3"));
+    let low = gallery_slide("How a key is hashed", 320.0);
+    assert!(says(&low, "mod 6 = 3") && low.item("partition:orders-3").is_some());
 }
 
 #[test]

@@ -3,10 +3,10 @@
 //! The tour remembers nothing. Each step is read from the run, so it follows Undo, the time bar, a reload and the
 //! terminal, and it skips whatever the visitor has already done.
 
-use engine::snapshot::ClientProcess;
-use engine::transaction::{ClientState, TransactionState};
-use engine::{Snapshot, Time};
-use moves::actions::{Starts, State, has_ended};
+use engine::scenario::ProducerSpec;
+use engine::snapshot::{ClientProcess, ProducerState};
+use engine::{Command, Snapshot};
+use moves::actions::{Starts, has_ended, streams};
 use player::Player;
 use views::View;
 
@@ -15,33 +15,53 @@ use crate::examples::DEFAULT;
 
 /// The partition count with which the example creates `orders`.
 const FIRST_PARTITIONS: usize = 3;
+const PRODUCER: &str = "shop";
+
+/// The run at the playhead.
+#[derive(Clone, Copy)]
+struct Progress<'a> {
+    snapshot: &'a Snapshot,
+    starts: &'a Starts,
+    /// The commands that the visitor has given so far.
+    given: &'a [&'a Command],
+}
 
 pub struct Step {
     text: &'static str,
     pub control: &'static str,
     /// Whether the step is possible, and has not been taken yet.
-    is_due: fn(State<'_>) -> bool,
+    is_due: fn(Progress<'_>) -> bool,
 }
 
-pub const STEPS: [Step; 4] = [
+pub const STEPS: [Step; 5] = [
     Step {
-        text: "Start here: press Commit on checkout to release dave's payment.",
-        control: "producer:checkout/commit",
-        is_due: is_payment_open,
+        text: "Add a consumer, and watch it take a partition.",
+        control: "group:billing/add-consumer",
+        is_due: has_only_first_member,
     },
     Step {
-        // On a narrow screen the button is only a plus sign, so the text does not quote it.
-        text: "Next, add a consumer to the group shipping.",
-        control: "group:shipping/add-consumer",
-        is_due: has_only_first_members,
+        text: "Begin a transaction, and watch the consumers wait.",
+        control: "producer:shop/begin",
+        is_due: |progress| {
+            shop(progress)
+                .is_some_and(|spec| !spec.configs.contains_key("transactional.id") && streams::begin(&spec).is_some())
+        },
     },
     Step {
-        text: "Next, switch mobile-app from Java to librdkafka.",
-        control: "producer:mobile-app/library",
-        is_due: has_first_producer,
+        text: "Commit it, so that its records can be read.",
+        control: "producer:shop/commit",
+        is_due: |progress| {
+            shop(progress).is_some_and(|spec| streams::is_in_users_transaction(&spec))
+                && !has_ended_transaction(progress)
+        },
     },
     Step {
-        text: "Last, press + Partition on orders to move more keys.",
+        text: "Switch to librdkafka, and see which keys move.",
+        control: "producer:shop/library",
+        is_due: |progress| shop(progress).is_some() && !has_switched(progress),
+    },
+    Step {
+        text: "Add a partition, and see which keys move.",
         control: "topic:orders/add-partition",
         is_due: has_first_partitions,
     },
@@ -55,39 +75,41 @@ pub fn next_step(player: &Player) -> Option<Hint> {
         return None;
     }
     let snapshot = &run.snapshot(0);
-    let state = State { snapshot, last: snapshot, starts: &Starts::new(run.scenario(), run.commands()) };
-    let step = STEPS.iter().find(|step| (step.is_due)(state))?;
+    let past = run.commands().iter().filter(|timed| timed.moment <= snapshot.moment);
+    let given = &Vec::from_iter(past.map(|timed| &*timed.command));
+    let progress = Progress { snapshot, starts: &Starts::new(run.scenario(), run.commands()), given };
+    let step = STEPS.iter().find(|step| (step.is_due)(progress))?;
     Some(Hint::Step { text: step.text, control: step.control })
 }
 
-/// Whether the transaction that the example began is still open. One that the visitor begins later does not count.
-fn is_payment_open(state: State<'_>) -> bool {
-    let mut transactions = state.snapshot.transactions.iter().filter(|it| it.state == TransactionState::Ongoing);
-    let is_first = transactions.any(|it| it.started.is_some_and(|started| started < DEFAULT.opening_time()));
-    let mut producers = state.snapshot.producers.iter().filter(|producer| &*producer.name == "checkout");
-    let can_commit =
-        producers.any(|it| it.process == ClientProcess::Running && it.client_state == Some(ClientState::InTransaction));
-    is_first && can_commit
+/// How the example's producer is set up, while it runs.
+fn shop(progress: Progress<'_>) -> Option<ProducerSpec> {
+    let now = progress.snapshot.producers.iter().rfind(|producer| &*producer.name == PRODUCER)?;
+    let is_running = now.process == ClientProcess::Running && now.state == ProducerState::Ready;
+    progress.starts.producer(PRODUCER, progress.snapshot.moment).filter(|_| is_running)
 }
 
-/// Whether no consumer has been added to the example's two, and the one in `shipping` still runs.
-fn has_only_first_members(state: State<'_>) -> bool {
-    let consumers = &state.snapshot.consumers;
-    let mut groups = consumers.iter().filter(|it| !has_ended(it)).filter_map(|it| it.membership.as_ref());
-    consumers.len() <= 2 && groups.any(|membership| &*membership.group == "shipping")
+/// Whether no consumer has been added to the example's own, and that one still runs.
+fn has_only_first_member(progress: Progress<'_>) -> bool {
+    matches!(&progress.snapshot.consumers[..], [only] if !has_ended(only))
 }
 
-/// Whether `mobile-app` still runs as the example started it. A switch back to Java does not bring the step back.
-fn has_first_producer(state: State<'_>) -> bool {
-    let started = state.starts.first_workload("mobile-app", state.snapshot.moment).map(|(time, _)| time);
-    started == Some(Time::ZERO) && is_running_java(state.snapshot, "mobile-app")
+/// A second transaction does not bring the step back.
+fn has_ended_transaction(progress: Progress<'_>) -> bool {
+    progress
+        .given
+        .iter()
+        .any(|command| matches!(command, Command::CommitTransaction { .. } | Command::AbortTransaction { .. }))
 }
 
-fn is_running_java(snapshot: &Snapshot, name: &str) -> bool {
-    let producer = snapshot.producers.iter().rfind(|producer| &*producer.name == name);
-    producer.is_some_and(|it| it.process == ClientProcess::Running && &*it.client == "java")
+/// A switch back to Java does not bring the step back.
+fn has_switched(progress: Progress<'_>) -> bool {
+    progress
+        .given
+        .iter()
+        .any(|command| matches!(command, Command::Producer(spec) if spec.name == PRODUCER && spec.client != "java"))
 }
 
-fn has_first_partitions(state: State<'_>) -> bool {
-    state.snapshot.topics.iter().any(|topic| &*topic.name == "orders" && topic.partitions.len() == FIRST_PARTITIONS)
+fn has_first_partitions(progress: Progress<'_>) -> bool {
+    progress.snapshot.topics.iter().any(|topic| &*topic.name == "orders" && topic.partitions.len() == FIRST_PARTITIONS)
 }

@@ -70,7 +70,7 @@ fn figure_text_keeps_its_lines_in_html_and_in_jsx() {
 
 #[test]
 fn an_embedded_figure_opens_on_its_result() {
-    let mut page = Page::example(playground::examples::DEFAULT.id);
+    let mut page = Page::example("order-story");
     page.click("producer:checkout", "Commit");
     page.player.seek(Time::from_millis(12_900));
     let first_line = |text: Result<String, String>| text.unwrap().lines().next().unwrap().to_owned();

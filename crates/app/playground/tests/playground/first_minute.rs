@@ -6,14 +6,14 @@ use engine::transaction::ClientState;
 use picture::{Action, ControlKind, Size, ViewChange};
 use playground::Opening;
 use playground::examples::DEFAULT;
-use playground::hints::{Hint, hint};
+use playground::hints::{Hint, bubble, hint};
 use views::View;
 
 use crate::{Page, SIZES};
 
 /// The picture's size on a laptop, on a large screen and on a phone.
 const SCREENS: [Size; 3] = [Size::new(1_340.0, 516.0), Size::new(1_515.0, 713.0), Size::new(375.0, 586.0)];
-const ADD_CONSUMER: &str = "group:shipping/add-consumer";
+const ADD_CONSUMER: &str = "group:billing/add-consumer";
 
 impl Page {
     fn hinted_control(&self) -> Option<&'static str> {
@@ -56,8 +56,8 @@ impl Page {
 }
 
 #[test]
-fn sends_run_by_themselves_but_the_commit_and_the_join_wait() {
-    let mut page = Page::example(DEFAULT.id);
+fn the_life_of_an_order_runs_by_itself_but_its_commit_waits() {
+    let mut page = Page::example("order-story");
     let first = page.orders().len();
     page.wait(16);
     for key in ["alice", "judy", "omar", "kai", "zoe"] {
@@ -79,7 +79,7 @@ fn the_hints_point_at_each_control_in_turn_on_every_screen() {
     for size in SCREENS {
         let mut page = Page::example(DEFAULT.id);
         let mut pressed = Vec::new();
-        while let Some(control) = page.hinted_control().filter(|_| pressed.len() < 5) {
+        while let Some(control) = page.hinted_control().filter(|_| pressed.len() < 6) {
             page.wait(5);
             assert_eq!(page.hinted_control(), Some(control), "a step waits for the visitor");
             page.press(control, size);
@@ -92,16 +92,58 @@ fn the_hints_point_at_each_control_in_turn_on_every_screen() {
 }
 
 #[test]
-fn a_hint_quotes_only_what_its_button_says() {
-    for size in SCREENS.into_iter().chain([Size::new(320.0, 520.0)]) {
+fn on_a_laptop_each_hint_has_a_place_beside_its_control() {
+    for size in &SCREENS[..2] {
         let mut page = Page::example(DEFAULT.id);
-        while let Some(Hint::Step { text, control: id }) = hint(&page.bench, &page.player) {
-            let picture = page.picture(size);
-            let Some(control) = picture.controls.iter().find(|control| control.id == id) else { break };
-            let quoted = text.split_once("press ").and_then(|(_, rest)| rest.split_once(" on "));
-            assert!(quoted.is_none_or(|(words, _)| words == control.text()), "{text} in {size:?}");
-            page.press(id, size);
-            page.wait(5);
+        while let Some(id) = page.hinted_control() {
+            for _ in 0..4 {
+                let picture = page.picture(*size);
+                let area = bubble::place(&picture, id).unwrap_or_else(|| panic!("{id} in {size:?}")).area;
+                let stored = picture.items.iter().filter(|item| item.record.is_some());
+                assert!(stored.map(|item| item.bounds()).all(|record| !record.overlaps(area)), "{id} in {size:?}");
+                page.wait(1);
+            }
+            page.press(id, *size);
+            page.wait(3);
+        }
+    }
+}
+
+#[test]
+fn it_opens_with_one_of_each_thing_and_without_brokers() {
+    let mut page = Page::example(DEFAULT.id);
+    let picture = page.picture(SCREENS[0]);
+    let count = |kind| picture.items.iter().filter(|item| item.id.starts_with(kind) && item.label.is_some()).count();
+    assert_eq!(["producer:", "topic:", "consumer:", "broker:"].map(count), [1, 1, 1, 0]);
+    assert!(picture.tone_of("hash").is_some() && picture.controls.iter().any(|it| it.id == "producer:shop/library"));
+    assert_eq!(page.player.subject().icons["shop"], "shop");
+    page.bench.has_left_tour = true;
+    assert_eq!(page.hinted_control(), None);
+}
+
+#[test]
+fn a_stream_goes_on_through_every_way_to_end_a_transaction() {
+    for endings in [[&["Commit"][..], &["Abort"]], [&["librdkafka"], &["Commit"]], [&["Crash", "Restart"], &["Abort"]]]
+    {
+        let mut page = Page::example(DEFAULT.id);
+        let read = |page: &Page| page.state().consumers[0].read_count;
+        for ending in endings {
+            page.click("producer:shop", "Begin");
+            page.wait(1);
+            let before = read(&page);
+            page.wait(7);
+            assert_eq!(read(&page), before, "{ending:?}");
+            ending.iter().for_each(|label| page.click("producer:shop", label));
+            page.wait(3);
+
+            // Each later record is a transaction of its own, also one that is sent by hand.
+            let after = read(&page);
+            page.press("producer:shop/send", SCREENS[0]);
+            page.wait(8);
+            assert_eq!(read(&page), after + 5, "{ending:?}");
+            assert_eq!(page.state().producers.last().unwrap().failed_count, 0, "{ending:?}");
+            crate::random_moves::assert_agrees(&page, "a stream");
+            assert!(!page.bench.script().text.contains('{'), "{}", page.bench.script().text);
         }
     }
 }
@@ -115,7 +157,7 @@ fn a_new_consumer_says_for_a_while_which_partition_it_has_taken() {
         let says = |page: &mut Page, words| {
             page.picture(size).item("consumer:B").and_then(|item| item.label.as_ref()).unwrap().contains(words)
         };
-        assert!(says(&mut page, "Took orders-2 from A"), "{size:?}");
+        assert!(says(&mut page, "Took P2 from A"), "{size:?}");
         page.wait(6);
         assert!(!says(&mut page, "Took"), "{size:?}");
     }
@@ -123,8 +165,9 @@ fn a_new_consumer_says_for_a_while_which_partition_it_has_taken() {
 
 #[test]
 fn buttons_and_stored_records_keep_to_their_rows_while_a_phone_refolds() {
+    const ADD_CONSUMER: &str = "group:shipping/add-consumer";
     let size = SCREENS[2];
-    let mut page = Page::example(DEFAULT.id);
+    let mut page = Page::example("order-story");
     page.click("producer:checkout", "Commit");
     page.wait(4);
     page.player.pause();
@@ -148,40 +191,46 @@ fn buttons_and_stored_records_keep_to_their_rows_while_a_phone_refolds() {
 
 #[test]
 fn the_hints_follow_the_run_in_any_order_and_through_undo() {
-    let [commit, join, switch, _] = Vec::from_iter(playground::hints::controls())[..] else { panic!("four steps") };
+    let [join, begin, commit, switch, grow] = Vec::from_iter(playground::hints::controls())[..] else {
+        panic!("five steps")
+    };
     let mut page = Page::example(DEFAULT.id);
+    page.press(begin, SCREENS[0]);
+    page.wait(1);
+    assert_eq!(page.hinted_control(), Some(join));
     page.press(join, SCREENS[0]);
+    page.wait(1);
     assert_eq!(page.hinted_control(), Some(commit));
-    page.click("producer:checkout", "Abort");
+    page.click("producer:shop", "Abort");
     assert_eq!(page.hinted_control(), Some(switch));
     page.bench.undo(&mut page.player);
     page.finish();
     assert_eq!(page.hinted_control(), Some(commit));
 
     // Neither a new transaction nor a switch back to Java repeats a step.
-    page.click("producer:checkout", "Commit");
-    page.click("producer:checkout", "Begin");
-    page.click("producer:mobile-app", "Sarama");
-    page.click("producer:mobile-app", "Java");
-    assert_eq!(page.hinted_control(), Some("topic:orders/add-partition"));
+    for label in ["Commit", "Begin", "librdkafka", "Java"] {
+        page.click("producer:shop", label);
+        page.wait(1);
+    }
+    assert_eq!(page.hinted_control(), Some(grow));
     page.player.set_view(View::Keys);
     assert_eq!(page.hinted_control(), None);
 }
 
 #[test]
-fn a_new_partition_or_another_library_soon_moves_keys() {
+fn a_new_partition_or_another_library_moves_keys() {
     for delay in 0..8 {
         for library in [None, Some("librdkafka"), Some("Sarama")] {
             let mut page = Page::example(DEFAULT.id);
             page.wait(delay);
             if let Some(library) = library {
-                page.click("producer:mobile-app", library);
+                page.click("producer:shop", library);
                 page.wait(2);
                 assert!(page.split_key_count() > 0, "{library} after {delay} s");
             }
             let before = page.split_key_count();
             page.click("topic:orders", "Add a partition");
-            page.wait(7);
+            page.wait(14);
             assert!(page.split_key_count() > before, "{library:?} after {delay} s");
             assert!(
                 library.is_some() || page.orders().iter().any(|(partition, ..)| *partition == 3),

@@ -8,7 +8,6 @@ use moves::actions::Verb;
 use picture::{Action, ItemId};
 use playground::cards::{self, Card, Draft};
 use playground::commands::{self, Form, Prefill, SECTIONS};
-use playground::examples::DEFAULT;
 use playground::{Entity, additions, names};
 use views::View;
 
@@ -67,7 +66,7 @@ fn every_button_of_every_card_is_reported_in_a_sentence() {
         "broker-3 crash; broker-2 pause-fetching; broker-1 isolate; A crash; C freeze; mobile-app stop-sending";
     let mut verbs = BTreeSet::new();
     for (example, lines) in
-        [(DEFAULT.id, ""), (DEFAULT.id, faults), ("billing-app", ""), ("share-group", ""), ("transactions", "")]
+        [("order-story", ""), ("order-story", faults), ("billing-app", ""), ("share-group", ""), ("transactions", "")]
     {
         let mut page = Page::example(example);
         for line in lines.split_terminator("; ") {
@@ -91,7 +90,7 @@ fn every_button_of_every_card_is_reported_in_a_sentence() {
 
 #[test]
 fn every_control_of_every_view_and_every_addition_is_reported_in_a_sentence() {
-    let mut page = Page::example(DEFAULT.id);
+    let mut page = Page::example("order-story");
     let mut actions = Vec::new();
     for view in View::ALL {
         page.player.set_view(view);
@@ -139,7 +138,7 @@ fn every_command_of_the_picker_is_reported_in_a_sentence() {
 
 #[test]
 fn a_sentence_names_what_the_user_chose_and_not_the_commands_behind_it() {
-    let mut page = Page::example(DEFAULT.id);
+    let mut page = Page::example("order-story");
     for (id, label, sentence) in [
         ("producer:mobile-app", "librdkafka", "You switched mobile-app from Java to librdkafka."),
         ("producer:checkout", "Start a second instance", "You started checkout-2 as a second instance of checkout."),
@@ -189,7 +188,7 @@ fn a_switch_that_turns_a_config_off_is_reported_without_its_internal_name() {
 
 #[test]
 fn a_producers_card_sends_a_chosen_key_value_or_tombstone() {
-    let mut page = Page::example(DEFAULT.id);
+    let mut page = Page::example("order-story");
     let draft = |key: &str, value: &str| Draft {
         topic: "payments".into(),
         key: key.into(),
@@ -227,7 +226,7 @@ fn a_producers_card_sends_a_chosen_key_value_or_tombstone() {
 
 #[test]
 fn resetting_the_offsets_of_a_running_group_says_why_it_fails() {
-    let mut page = Page::example(DEFAULT.id);
+    let mut page = Page::example("order-story");
     let offsets = [("orders-0".to_owned(), 0)].into();
     let reset = Command::AlterConsumerGroupOffsets { group: "shipping".to_owned(), offsets };
     let refusal = commands::check(page.player.timeline(0), &reset).unwrap_err().to_string();

@@ -6,7 +6,6 @@ use engine::snapshot::Fate;
 use engine::{Command, Duration};
 use picture::{Action, ControlKind, Shape, ViewChange};
 use playground::cards::{self, Draft, Place};
-use playground::examples::DEFAULT;
 use playground::fields::Property;
 use playground::{Entity, Opening};
 use views::View;
@@ -50,7 +49,7 @@ impl Page {
 
 #[test]
 fn a_record_goes_to_a_chosen_partition() {
-    let mut page = Page::example(DEFAULT.id);
+    let mut page = Page::example("order-story");
     let sender = page.card_of("producer:mobile-app").sender.unwrap();
     let to = |partition: &str| {
         sender.send(&Draft { key: "ann".into(), partition: partition.into(), ..sender.proposed.clone() })

@@ -67,7 +67,7 @@ pub fn add_bars(mut item: Item, area: Area, lanes: &[&Lane]) -> Item {
     let sums = Vec::from_iter(counts.chunks(counts.len().div_ceil(BARS_MAX)).map(|some| some.iter().sum::<u64>()));
     let highest = sums.iter().copied().fold(1, u64::max);
     let pitch = (chart.width / sums.len() as f32).min(14.0);
-    for (index, sum) in sums.iter().enumerate().filter(|_| pitch >= 1.0) {
+    for (index, sum) in sums.iter().enumerate().filter(|_| pitch >= 1.0 && records > 0) {
         let height = 1.5 + (chart.height - 1.5) * *sum as f32 / highest as f32;
         let bar = Area::new(chart.x + pitch * index as f32, chart.bottom() - height, pitch * 0.75, height);
         item.parts.push(Part::rect(bar, 1.0).fill(Tone::Dim.shade(Shade::Strong)));

@@ -58,14 +58,6 @@ pub fn of(sides: &[Story]) -> Option<Vec<String>> {
     layers.iter().any(|layer| layer == SPLIT_KEYS).then(|| view.layers.split(' ').map(str::to_owned).collect())
 }
 
-/// Returns the default layers that the figure does not also `show`, or `None` if the figure lists its layers.
-pub fn unasked(story: &Story) -> Option<Vec<String>> {
-    let options = story.options.of_figure();
-    let shown = listed(items(options.show), story.view.layers);
-    let defaults = story.view.usual_layers.split_whitespace().map(str::to_owned);
-    items(options.layers).is_empty().then(|| defaults.filter(|layer| !shown.contains(layer)).collect())
-}
-
 /// Returns the canonical spelling of each item that is in `known`.
 pub fn listed(items: &[String], known: &str) -> Vec<String> {
     items.iter().filter_map(|item| known.split(' ').find(|name| is_one_of(item, name))).map(str::to_owned).collect()

@@ -5,6 +5,7 @@ use course::Diagnostic;
 use engine::limits::COMMANDS_MAX;
 use engine::scenario::Workload;
 use engine::{Command, Duration};
+pub use moves::actions::streams::ENDLESS;
 use moves::actions::{self, Verb};
 use units::{HOUR, SECOND};
 
@@ -15,8 +16,6 @@ use crate::syntax::{Value, items};
 
 /// A `send` of up to this many records uses one command per record. A larger `send` becomes a workload.
 const SINGLE_RECORDS_MAX: u64 = 100;
-/// A record count that is so large that it means "send forever".
-pub const ENDLESS: u64 = 1_000_000_000;
 /// The number of default values (`v1`, `v2`, ...) that a workload cycles through.
 const NUMBERED_VALUES: u64 = 99;
 const USUAL_SIZE: u64 = 1_024;

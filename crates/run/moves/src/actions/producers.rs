@@ -6,7 +6,7 @@ use engine::transaction::ClientState;
 use engine::{Command, Duration, pipeline};
 use messages::tr;
 
-use crate::actions::{Offer, State, Target, Verb, faults};
+use crate::actions::{Offer, State, Target, Verb, faults, streams};
 
 /// The keys that a new producer sends in turn.
 const KEYS: [&str; 6] = ["alice", "bob", "carol", "dave", "erin", "frank"];
@@ -59,6 +59,14 @@ pub fn restart_producer(spec: ProducerSpec) -> Vec<Command> {
     let init = (spec.configs.contains_key("transactional.id") && !runs_transactions)
         .then(|| Command::InitTransactions { producer: spec.name.clone(), timeout_ms: None });
     [Command::Producer(spec)].into_iter().chain(init).collect()
+}
+
+/// The same for a user. The transaction that a stream was writing into does not survive, so the stream begins its own.
+pub fn restart_by_hand(mut spec: ProducerSpec) -> Vec<Command> {
+    if streams::is_in_users_transaction(&spec) {
+        spec.workload.iter_mut().for_each(|stream| stream.records_per_transaction = Some(1));
+    }
+    restart_producer(spec)
 }
 
 /// The command that sends one record.
@@ -118,9 +126,11 @@ pub fn producer(state: State<'_>, name: &str, send: Option<Command>) -> Vec<Offe
         () => has_failed.then_some(tr!("The producer has had a fatal error. Restart it first.")),
     };
     let send = send.or_else(|| sample_record(state, producer, workload.as_ref()));
-    let mut offers: Vec<Offer> = calls(producer, send).into_iter().map(|offer| offer.unless(obstacle)).collect();
+    let mut calls = calls(producer, send);
+    spec.iter().for_each(|spec| streams::adapt(&mut calls, spec));
+    let mut offers: Vec<Offer> = calls.into_iter().map(|offer| offer.unless(obstacle)).collect();
     if has_ended || has_failed {
-        offers.extend(spec.clone().map(|spec| Offer::new(Verb::Restart, restart_producer(spec))));
+        offers.extend(spec.clone().map(|spec| Offer::new(Verb::Restart, restart_by_hand(spec))));
     } else {
         offers.extend(faults(name, producer.process));
     }

@@ -2,7 +2,8 @@
 
 use engine::event::{Decision, Record};
 use messages::{tr, trn};
-use picture::marks::{self, Emphasis, KeyStyle};
+use parts::record::Record as Tile;
+use picture::marks::{self, KeyStyle};
 use picture::{Area, Color, Item, Part, Picture, Shade, Tone};
 use viewkit::logs::{self, RecordIds};
 use viewkit::{Font, font_size, gap, shapes};
@@ -14,7 +15,7 @@ use super::model::Model;
 const CELLS_MAX: usize = 32;
 
 /// Draws the newest batch of the record's partition, and returns how many records it holds.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) -> usize {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, ids: &mut RecordIds) -> usize {
     if !model.is_keyless() {
         return 0;
     }
@@ -70,7 +71,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     let pipe = layout.pipe(layout.index_of(model.partition().unwrap_or(0)));
     for (index, record) in records.iter().take(CELLS_MAX).enumerate() {
         let style = KeyStyle { tone: model.tone, ..model.run.keys.of(logs::key_of(record)) };
-        let parts = logs::record_chip(cell(grid, index, capacity), "", style, 12.0, Emphasis::Solid);
+        let parts = Tile::new("", style).parts(cell(grid, index, capacity));
         let chip = Item::new(ids.claim(record)).with_all(parts);
         picture.add(chip.enters_from(layout.key_chip().center()).exits_along(&pipe[..2]).floating());
     }

@@ -1,21 +1,18 @@
-//! The producer's card, the call that it handles, the topic's heading, and all controls.
+//! The producer's card, the call that it handles, and its controls.
 
-use engine::limits::PARTITIONS_MAX;
 use keymap::descriptions;
-use messages::{tr, trn};
-use moves::actions;
+use messages::tr;
 use moves::actions::Verb;
 use partitioner::encoding::Encoding;
-use picture::{
-    Action, Area, Color, Control, ControlKind, Face, Item, ItemId, Part, Picture, Segment, Tone, font, marks,
-};
-use viewkit::{Countdown, Font, Offers, Press, font_size, gap, live, logs, role};
+use parts::client;
+use picture::{Action, Area, Color, Control, ControlKind, Face, Item, ItemId, Part, Picture, Segment, Tone, font};
+use viewkit::{Font, Press, font_size, gap, live, logs};
 
 use super::layout::{Form, Layout};
 use super::model::{KeySource, Model, SendPhase};
 use super::sending::{self, Sending};
-use viewkit::buttons::is_listed;
 
+const AVATAR: f32 = 13.0;
 /// The longest value that is written into the call.
 const VALUE_MAX: usize = 32;
 /// The narrowest key field.
@@ -23,7 +20,7 @@ const FIELD_MIN: f32 = 76.0;
 /// Keys of a workload that are tried before an encoding is offered.
 const KEYS_TRIED_MAX: usize = 64;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let subject = model.input.subject;
     let producer = &*model.source.producer.name;
     let name = subject.label(producer);
@@ -55,12 +52,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         words
     });
 
-    // The title names the client library only if no control shows it. The call gets the remaining room.
+    // The avatar gives way to the name. The client library is named only if no control shows it. The call gets the remaining room.
     let size = if layout.form == Form::Rows { font_size::BODY } else { font_size::LARGE };
-    let lead = role::before_producer(subject, producer);
-    let fits = Font::bold(size).width(&format!("{lead}{name}")) <= room.width;
-    let title = Font::sans(size).text(room.at(0.0, 0.5), if fits { lead } else { "" }).dim().then(name).bold();
-    let title = title.fit(room.width);
+    let (avatar, beside) = room.split_left(2.0 * AVATAR + 2.0, gap::SMALL + 2.0);
+    let avatar = (Font::bold(size).width(name) <= beside.width).then_some(avatar);
+    let room = if avatar.is_some() { beside } else { room };
+    let title = Font::bold(size).text(room.at(0.0, 0.5), name).fit(room.width);
     let library = format!(" · {client}");
     let is_told = !has_client_control && title.width() + Font::sans(size).width(&library) <= room.width;
     let title = title.then(if is_told { &library } else { "" }).dim();
@@ -68,11 +65,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let call = if subject.shows("code") { call(model, call_room) } else { None };
 
     // The card is added before the call, which lies on top of it.
-    let body = match &status {
-        Some(status) if status.tone == Tone::Bad => marks::tinted_card(layout.card, Tone::Bad).stroke(Tone::Bad, 1.5),
-        _ => marks::card(layout.card),
-    };
-    let card = Item::new(&id).with(body).with(title).with_all(state).named(&id, Tone::Ink);
+    let face = parts::Face::of_all([name]).remove(0);
+    let face = parts::Face { icon: subject.icons.get(producer).and_then(|icon| parts::icon(icon)), ..face };
+    let look = model.now.map_or(client::State::Absent, flow::producers::look);
+    let body = Part::rect(layout.card, 18.0).fill(Tone::Panel).stroke(Tone::Line, 1.25);
+    let card = Item::new(&id)
+        .with(body)
+        .with_all(avatar.into_iter().flat_map(|area| client::avatar(&face, area.center(), AVATAR, look, None)));
+    let card = card.with(title).with_all(state).named(&id, Tone::Ink);
     let mut label = tr!("{first}, {second}", first = tr!("Producer {name}"), second = client);
     if let Some(status) = status {
         label = tr!("{label}: {value}", value = status.wordings[0]);
@@ -81,7 +81,6 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     call.into_iter().for_each(|call| picture.add(call.inside(&id)));
 
     picture.controls.extend(key_field(model, field));
-    draw_title(picture, model, layout.title);
 }
 
 /// The `send()` call, in the longest form that fits.
@@ -133,28 +132,6 @@ fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Are
     logs::place_right(picture, room, 0.0, more);
     logs::place_right(picture, room, 0.0, Control { id: live::plain(&setting).to_owned(), ..toggle });
     true
-}
-
-/// Draws what the producer waits for at the right end of `room`: new metadata, or else the end of `linger.ms`.
-fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
-    let refresh = model.now.and_then(|now| flow::waits::metadata_refresh(model.run, now, &model.topic));
-    let what = [tr!("linger.ms ends" as "countdown"), tr!("Sent" as "countdown")];
-    let lingering = if model.phase == SendPhase::Sent { model.batch } else { None };
-    let linger = lingering
-        .and_then(|batch| Some(Countdown { id: "linger", what: &what, since: batch.opened, until: batch.due? }));
-    // Shortened, the topic's name could be taken for that of another.
-    let has_others = model.source.producer.metadata.len() > 1;
-    let name = Font::BODY_BOLD.width(model.topic.name) + gap::LARGE;
-    let keep = if has_others { name.min(120.0) } else { 40.0 };
-    let width = (room.width * 0.6).min(room.width - keep).floor().clamp(110.0, 270.0);
-    if (refresh.is_some() || linger.is_some()) && room.width >= width + keep {
-        let (area, rest) = room.split_right(width, gap::SMALL);
-        match refresh {
-            Some(wait) => wait.draw(picture, &model.input, area),
-            None => linger.into_iter().for_each(|countdown| countdown.draw(picture, &model.input, area)),
-        }
-        *room = rest;
-    }
 }
 
 fn key_field(model: &Model<'_>, area: Area) -> Option<Control> {
@@ -209,75 +186,4 @@ pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
     let mut control = Control::new("key_encoding", tr!("Serializer"), ControlKind::Segments(segments));
     control.area = Area::around(area.center(), control.natural_width(), area.height);
     (is_choice && control.area.width <= area.width).then_some(control)
-}
-
-fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
-    let topic = &model.topic;
-    let count = model.topic.partition_count() as u32;
-
-    // While the topic has its declared partition count, the stepper recreates it. Otherwise it can only add partitions.
-    let specs = &model.run.scenario.topics;
-    let place = specs.iter().position(|spec| spec.name == topic.name);
-    let setting = if place == Some(0) { "partitions".to_owned() } else { format!("partitions.{}", topic.name) };
-    let planned = place
-        .map(|place| &specs[place])
-        .and_then(|spec| spec.partitions.or(spec.assignment.as_ref().map(|all| all.len() as u32)));
-
-    let recreates = planned == Some(count) && model.input.subject.may_adjust(&setting);
-    let (less, more) = if recreates {
-        let set = |count: u32| Action::Set(setting.clone(), count.to_string());
-        ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)))
-    } else {
-        let may_grow = is_listed(model.input.subject, Verb::AddPartition);
-        let offers = Offers::of(&model.input, |state| actions::topic(state, topic.name));
-        let less = live::remove_partition(&model.input, topic.name, count);
-        (less, if may_grow { offers.action(Verb::AddPartition) } else { None })
-    };
-
-    // If there is a stepper, it shows the count, and the text after the topic's name becomes a note on the stepper.
-    let partitions = trn!(partitions = count, "{partitions} partition", "{partitions} partitions");
-    let mut detail = partitions.clone();
-    if less.is_some() || more.is_some() {
-        let value = match room.width {
-            520.0.. if recreates => trn!(count, "Recreate with {count} partition", "Recreate with {count} partitions"),
-            // Translators: The topic is created again with this many partitions.
-            400.0.. if recreates => tr!("Recreate with {count}"),
-            400.0.. => partitions.clone(),
-            _ => count.to_string(),
-        };
-        let stepper = Control::new("partitions", tr!("Partitions"), ControlKind::Stepper { value, less, more });
-        let note = if recreates && room.width < 400.0 {
-            tr!("recreate with" as "between a topic's name and a partition count")
-        } else {
-            tr!("on the brokers" as "after a topic's name")
-        };
-        detail = note.to_owned();
-        let stepper = if recreates { stepper.recreating() } else { stepper };
-        logs::place_right(picture, &mut room, 80.0, stepper.named(Press::growing(topic.name)));
-    }
-
-    // A producer that writes to several topics gets a switch between them.
-    let written: Vec<&str> = model.source.producer.metadata.keys().map(|topic| &**topic).collect();
-    if written.len() > 1 {
-        let switcher = logs::switcher("topic", &written, topic.name, room.width * 0.5, model.input.subject);
-        logs::place_right(picture, &mut room, 80.0, switcher);
-    }
-
-    // The font is chosen before the countdown takes its room, so that it does not change when a countdown appears.
-    let size = if room.width >= 300.0 { font_size::HEADING } else { font_size::BODY };
-    let is_wide = room.width >= 300.0;
-    draw_wait(picture, model, &mut room);
-
-    // The name and its detail get the remaining room.
-    let lead = format!("{} ", tr!("Topic"));
-    let has_room = Font::bold(size).width(&format!("{lead}{}", topic.name)) <= room.width - 2.0;
-    let lead = if is_wide && has_room { lead.as_str() } else { "" };
-    let name = Font::sans(size).text(room.at(0.0, 0.5).offset(2.0, 0.0), lead).dim().then(topic.name).bold();
-    let name = name.fit(room.width - 2.0);
-    let detail = if topic.now.is_some() { &detail } else { tr!("does not exist" as "after a topic's name") };
-    let detail =
-        Font::SMALL.fit(name.at.offset(name.width() + 4.0, 1.0), &[detail, ""], room.width - name.width() - 6.0).dim();
-    let id = ItemId::topic(topic.name).to_string();
-    let label = tr!("{label}: {value}", label = tr!("Topic {topic}", topic = topic.name), value = partitions);
-    picture.add(Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label));
 }

@@ -49,7 +49,6 @@ pub struct Model<'a> {
     pub batch: Option<Batch>,
     pub client: Option<&'static Client>,
     pub topic: Topic<'a>,
-    pub moved: MovedKeys,
     /// `None` before `send()` has returned.
     pub record: Option<&'a Record>,
     pub key: Option<String>,
@@ -109,7 +108,6 @@ impl<'a> Model<'a> {
             source,
             client: partitioner::client(&now.unwrap_or(source.producer).client),
             topic: moved.topic(run, source.topic),
-            moved,
             record,
             style,
             tone: if key.is_some() { style.tone } else { Tone::Accent },

@@ -1,141 +1,56 @@
-//! The logs under the producer, the pipes that lead to them, and the records on their way.
+//! The wires from the producer to its lanes, and the records on their way and in those lanes.
 
 use engine::event::Record;
-use engine::snapshot::LogRecord;
-use messages::{tr, trn};
-use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Color, Dash, Item, ItemId, Part, Picture, Shade, Swatch, Tone, point};
-use viewkit::Font;
-use viewkit::logs::{self, Lane, RecordIds};
+use messages::trn;
+use parts::record::Record as Tile;
+use parts::wire::{self, Look};
+use picture::marks::KeyStyle;
+use picture::{Item, Picture};
+use viewkit::logs::{self, Log, RecordIds};
+use world::{Content, Entry};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase, SendState};
-use crate::idle;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
-    let tone = model.tone;
-    let chosen = model.partition();
-
-    // Every existing lane and the overflow row get a pipe. The chosen partition's pipe is drawn again in color.
-    let width = match layout.outlet_pitch {
-        Some(pitch) if layout.form != Form::Rows => (pitch * 0.4).min(13.0),
-        _ => 10.0,
-    };
-    let pipe = |index: usize, color: Color| {
-        let [start, bend, end] = layout.pipe(index);
-        Part::line([start.offset(0.0, width / 2.0 + 1.0), bend, end.offset(-width / 2.0, 0.0)], color, width)
-    };
-    let existing = || layout.lanes.iter().enumerate().filter(|(_, lane)| lane.log.state.is_some());
-    let all = existing().map(|(index, _)| index).chain(layout.overflow.as_ref().map(|_| layout.lanes.len()));
-    picture.add(Item::new("pipes").with_all(all.map(|index| pipe(index, Tone::Ink.shade(Shade::Wash)))));
-    if let Some(partition) = chosen {
-        let lit = pipe(layout.index_of(partition), tone.shade(Shade::Soft));
-        picture.add(Item::new(format!("pipe:{partition}")).with(lit));
+/// Every lane gets a wire, and so do the hidden partitions together. That of the chosen partition has its color.
+pub fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let chosen = model.partition().map(|partition| layout.index_of(partition));
+    let wire = |index: usize, look: Look| wire::part(layout.pipe(index).into(), look, true);
+    let others =
+        (0..layout.ends.len() + usize::from(layout.other_end.is_some())).map(|index| wire(index, Look::Resting));
+    picture.add(Item::new("pipes").with_all(others));
+    if let Some((partition, index)) = model.partition().zip(chosen) {
+        picture.add(Item::new(format!("pipe:{partition}")).with(wire(index, Look::Carrying(model.tone))));
     }
-
-    // The lanes lie on top of the pipes, and behind the records.
-    layout.lanes.iter().for_each(|lane| picture.add(background(model, lane)));
-    if let Some(overflow) = &layout.overflow {
-        picture.add(if layout.is_folded {
-            idle::row(model.run, overflow, &model.topic)
-        } else {
-            overflow.item(&model.topic)
-        });
-    }
-    if let Some(area) = layout.vacancy {
-        let words = Font::SMALL.centered(area, &[tr!("No partitions")]).dim();
-        picture.add(
-            Item::new("no-partitions")
-                .with(Part::rect(area, 10.0).stroke(Tone::Line, 1.0).dash(Dash::Dashed))
-                .with(words),
-        );
-    }
-
-    for (index, lane) in existing() {
-        // While a record is on its way to this lane, an arrow points at the next slot.
-        let number = lane.log.number;
-        let next = lane.slot(lane.log.end);
-        let [start, bend, _] = layout.pipe(index);
-        if chosen == Some(number) && model.bundles.iter().any(|bundle| bundle.partition == number) {
-            let way = Part::arrow([start, bend, point(next.right() + 5.0, bend.y)], tone, 2.0).dash(Dash::Dotted);
-            picture.add(Item::new(format!("way:{number}")).with(way));
-            picture
-                .add(Item { id: format!("awaited:{}@{}", lane.log.name, lane.log.end), ..lane.next_slot(Some(tone)) });
-        } else {
-            picture.add(logs::reserved(&format!("next:{}", lane.log.name), next, tone, false));
-        }
-
-        // This producer's records enter through the pipe. Only a record that was just appended travels all of it.
-        let has_key = |entry: &LogRecord| model.key.is_some() && logs::key_of(&entry.record) == model.key.as_deref();
-        let down_the_pipe = |item: Item, entry: &LogRecord| {
-            if entry.record.producer != model.source.producer.name {
-                item
-            } else if entry.appended.time == model.input.now && entry.offset + 1 == lane.log.end {
-                item.enters_from(start).via([bend])
-            } else {
-                item.enters_from(bend)
-            }
-        };
-        lane.draw(picture, &model.input, ids, has_key, |item, entry| {
-            let item = model.moved.restyle(&model.input, lane, entry, numbered(model, lane, item, entry));
-            down_the_pipe(item, entry)
-        });
-        super::sent_batches::draw(picture, lane);
-    }
-
-    // The legend explains batch outlines only if any were drawn.
-    if picture.items.iter().any(|item| item.id.starts_with("sent:")) {
-        picture.explain(Swatch::Outline, Tone::Ink, tr!("One batch"));
-    }
-    picture.explain(Swatch::Outline, tone, tr!("Next offset"));
 }
 
-/// Labels the producer's keyless records in the order of sending, so that its runs on each partition can be seen.
-fn numbered(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord) -> Item {
-    let record = &entry.record;
-    let is_plain = entry.offset < lane.log.high_watermark && entry.origin.is_none_or(|origin| origin.fate.is_none());
-    if record.key.is_none() && is_plain && model.record.is_some_and(|newest| newest.id.producer == record.id.producer) {
+/// Lets this producer's records enter through their wire. Those without a key are numbered in the order of sending, so
+/// that its runs on each partition can be seen.
+pub fn amend(model: &Model<'_>, layout: &Layout, log: &Log<'_>, offset: u64, entry: &mut Entry) {
+    let Ok(place) = log.records.binary_search_by_key(&offset, |stored| stored.offset) else { return };
+    let stored = &log.records[place];
+    let record = &stored.record;
+    let Content::Record(tile) = &mut entry.content else { return };
+    tile.prefers_value = false;
+    if record.producer != model.source.producer.name {
+        return;
+    }
+    if record.key.is_none() && model.record.is_some_and(|newest| newest.id.producer == record.id.producer) {
         let number = record.id.number + 1;
-        let wordings = [format!("#{number}"), number.to_string(), String::new()];
-        let room = lane.content(entry.offset);
-        let label = Font::bold(lane.cells.font_size).choose(&wordings, room.width - 4.0);
-        let chip = lane.chip(entry.offset, &label, KeyStyle::KEYLESS, Emphasis::Plain);
-        item.parts.splice(..chip.len(), chip);
+        tile.key = vec![format!("#{number}"), number.to_string(), String::new()];
+        tile.value.clear();
     }
-    item
-}
 
-fn background(model: &Model<'_>, lane: &Lane<'_>) -> Item {
-    let log = &lane.log;
-    if log.state.is_none() {
-        return logs::reserved(&log.id(), lane.area, Tone::Ink, model.input.shows_future);
-    }
-    let tone = if log.is_offline() {
-        Tone::Bad
-    } else if model.partition() == Some(log.number) {
-        model.tone
-    } else {
-        Tone::Ink
-    };
-    let body = marks::lane(lane.area);
-    let body =
-        if tone == Tone::Ink { body } else { body.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0) };
-    let room = lane.row.x - lane.area.x;
-    let names = [model.run.partition_name(log.topic, log.number), model.run.brief_partition(log.number)];
-    let name =
-        Font::bold(lane.cells.font_size.min(13.0)).fit(lane.area.at(0.0, 0.5).offset(6.0, 0.0), &names, room - 8.0);
-    let item = Item::new(log.id()).with(body).with(name.tone(tone)).named(log.id(), tone).label(log.label());
-    item.inside(ItemId::topic(log.topic)).selectable()
+    // Only a record that was just appended travels the whole wire.
+    let [start, bend, _] =
+        layout.pipe(layout.index_of(log.number)).map(|at| at.offset(-layout.below.x, -layout.below.y));
+    let is_newest = stored.appended.time == model.input.now && offset + 1 == log.end;
+    let item = std::mem::replace(&mut entry.item, Item::new(""));
+    entry.item = if is_newest { item.enters_from(start).via([bend]) } else { item.enters_from(bend) }.floating();
 }
 
 /// Draws the record at its station, and what waits in each pipe. The batch shows the newest `batched` records.
-pub fn draw_travellers(
-    picture: &mut Picture,
-    model: &Model<'_>,
-    layout: &Layout<'_>,
-    batched: usize,
-    ids: &mut RecordIds,
-) {
+pub fn draw_travellers(picture: &mut Picture, model: &Model<'_>, layout: &Layout, batched: usize, ids: &mut RecordIds) {
     // Records that are drawn inside the producer, at a station or in the batch, must not be counted in a pipe too.
     let mut current = None;
     let mut inside = batched;
@@ -144,12 +59,12 @@ pub fn draw_travellers(
         if model.phase < SendPhase::Sent {
             inside = 1;
             let area = layout.passing_place(model.phase, partition);
-            let chip = logs::record_chip(area, model.key_label(), model.style, 12.0, Emphasis::Solid);
+            let chip = Tile::new(model.key_label(), model.style).parts(area);
             picture.add(Item::new(ids.claim(record)).with_all(chip).floating().cause());
         }
     }
 
-    // Count the waiting records per pipe. All hidden partitions share the pipe of the overflow row.
+    // Count the waiting records per pipe. All hidden partitions share one pipe.
     let mut pipes: Vec<(usize, u64, Option<&Record>)> = Vec::new();
     for bundle in &model.bundles {
         let skipped = if current == Some(bundle.partition) { inside } else { 0 };
@@ -157,7 +72,7 @@ pub fn draw_travellers(
         let count = bundle.count.saturating_sub(skipped as u64);
         match pipes.iter_mut().find(|(other, ..)| *other == index) {
             Some((_, sum, _)) => *sum += count,
-            None if count == 0 || (index == layout.lanes.len() && layout.overflow.is_none()) => {}
+            None if count == 0 || (index == layout.ends.len() && layout.other_end.is_none()) => {}
             None => pipes.push((index, count, bundle.records.get(skipped).map(|(record, _)| *record))),
         }
     }
@@ -174,7 +89,7 @@ pub fn draw_travellers(
         let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
         let area = layout.waiting_place(index);
         let [start, ..] = layout.pipe(index);
-        let chip = Item::new(id).with_all(logs::record_chip(area, &label, style, 12.0, Emphasis::Solid)).floating();
+        let chip = Item::new(id).with_all(Tile::new(label, style).parts(area)).floating();
         let chip = chip.enters_from(layout.key_chip().center()).via([start]);
         picture.add(chip.label(trn!(records = count, "{records} record on the way", "{records} records on the way")));
     }

@@ -1,39 +1,29 @@
-//! Draws a frame around each batch in the logs.
-
-use std::ops::Range;
+//! Draws an outline around each batch in the logs.
 
 use analysis::newest_send::stored_batches;
 use messages::trn;
 use picture::{Item, Part, Picture, Tone};
-use viewkit::logs::Lane;
+use viewkit::logs::Log;
+use world::{PlacedLane, Plan};
 
-/// Draws the part of a batch's frame that is on one line. The frame is open where the batch wraps to another line.
-fn frame(lane: &Lane<'_>, line: &Range<u64>, batch: &Range<u64>) -> Vec<Part> {
-    let area = lane.slot(line.start).union(lane.slot(line.end - 1));
-    let bracket = |closed: f32, open: f32| {
-        let corners = [area.at(open, 0.0), area.at(closed, 0.0), area.at(closed, 1.0), area.at(open, 1.0)];
-        vec![Part::line(corners, Tone::Ink, 1.5)]
-    };
-    match (line.start == batch.start, line.end == batch.end) {
-        (true, true) => vec![Part::rect(area, 7.0).stroke(Tone::Ink, 1.5)],
-        (true, false) => bracket(0.0, 1.0),
-        (false, true) => bracket(1.0, 0.0),
-        (false, false) => [0.0, 1.0].map(|y| Part::line([area.at(0.0, y), area.at(1.0, y)], Tone::Ink, 1.5)).into(),
+/// In a comparison, the records of one batch are not neighbors.
+pub fn draw(picture: &mut Picture, flow: &flow::Model<'_>, plan: &Plan<'_>) {
+    if !flow.moved.has_any() {
+        plan.lanes().iter().for_each(|lane| draw_in(picture, lane, &flow.log(lane.key)));
     }
 }
 
-/// Draws a frame around the records of each batch.
-pub fn draw(picture: &mut Picture, lane: &Lane<'_>) {
-    for offsets in stored_batches(lane.log.records).filter(|offsets| offsets.end > lane.first().max(offsets.start + 1))
-    {
-        let shown = offsets.start.max(lane.first())..offsets.end;
-        let frames = lane.by_line(shown.clone()).flat_map(|line| frame(lane, &line, &shown));
-        let item = Item::new(format!("sent:{}@{}", lane.log.name, offsets.start)).with_all(frames);
+fn draw_in(picture: &mut Picture, lane: &PlacedLane<'_>, log: &Log<'_>) {
+    for offsets in stored_batches(log.records).filter(|offsets| offsets.end > offsets.start + 1) {
+        let slots = lane.row.slots().filter(|(offset, _)| offsets.contains(offset)).map(|(_, slot)| slot);
+        let Some(area) = slots.reduce(picture::Area::union) else { continue };
+        let outline = Part::rect(area.inset(-1.0, -2.0), parts::record::corner(area) + 1.0).stroke(Tone::Ink, 1.25);
         let label = trn!(
             records = offsets.end - offsets.start,
             "One batch of {records} record",
             "One batch of {records} records"
         );
-        picture.add(item.label(label).inside(lane.log.id()).floating());
+        let item = Item::new(format!("sent:{}@{}", log.name, offsets.start)).with(outline);
+        picture.add(item.label(label).inside(log.id()).floating());
     }
 }

@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use keymap::descriptions;
 use partitioner::encoding::Encoding;
 use partitioner::{HashFunction, HashValue, KeyRule, SignRule};
-use picture::marks::{self, Emphasis};
+use parts::record::Record as Tile;
+use picture::marks;
 use picture::{
     Area, Color, Dash, Face, Icon, Item, ItemId, Part, Picture, Segment, Shade, Swatch, Tone, font, point, text,
 };
@@ -16,14 +17,12 @@ use super::header;
 use super::layout::{Form, Layout, ROW_TITLE_MAX};
 use super::model::{Model, SendPhase, SendState};
 
-/// The color of the partitioner's frame.
-const PARTITIONER: Tone = Tone::Series(8);
 /// No key has this color.
 const SIGN: Tone = Tone::Ink;
 /// Sends whose keys a caption can use to point at the key station.
 const NAMED_MAX: usize = 32;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if layout.has_frames {
         picture.add(frames(layout));
     }
@@ -48,7 +47,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 }
 
 /// A station's box with the first title that fits. In a row, the last title is the only one.
-pub fn station(model: &Model<'_>, layout: &Layout<'_>, phase: SendPhase, name: &str, titles: &[String]) -> Item {
+pub fn station(model: &Model<'_>, layout: &Layout, phase: SendPhase, name: &str, titles: &[String]) -> Item {
     let area = layout.station(phase);
     let tone = model.tone;
     let is_active = model.record.is_some() && model.phase.min(SendPhase::Pick) == phase;
@@ -67,27 +66,27 @@ pub fn station(model: &Model<'_>, layout: &Layout<'_>, phase: SendPhase, name: &
     item.inside(ItemId::producer(&model.source.producer.name)).label(titles.first().cloned().unwrap_or_default())
 }
 
-fn frames(layout: &Layout<'_>) -> Item {
+fn frames(layout: &Layout) -> Item {
     let margin = if layout.form == Form::Roomy { 8.0 } else { 4.0 };
     let frame = |area: Area| Area::new(area.x - margin, area.y - 27.0, area.width + 2.0 * margin, area.height + 39.0);
     let serializer = frame(layout.station(SendPhase::Bytes));
     let partitioner = frame(layout.panel().union(layout.station(SendPhase::Pick)));
     let heading = |area: Area, name: &str| text(point(area.x + 12.0, area.y + 14.0), name).bold();
-    let note = heading(partitioner, tr!("Partitioner")).tone(PARTITIONER);
+    let note = heading(partitioner, tr!("Partitioner")).dim();
     let note_at = note.at.offset(note.width() + 4.0, 0.0);
     let wordings =
         [tr!("The producer picks the partition, not the broker"), tr!("Runs in the producer, not in the broker")];
     Item::new("frames")
         .with(Part::rect(layout.card, 0.0))
         .with(Part::rect(serializer, 12.0).fill(Color::LANE))
-        .with(Part::rect(partitioner, 12.0).fill(PARTITIONER.shade(Shade::Wash)))
+        .with(Part::rect(partitioner, 12.0).fill(Color::LANE))
         .with(heading(serializer, tr!("Serializer")).dim().fit(serializer.width - 12.0))
         .with(note)
         .with(Font::SMALL.fit(note_at, &wordings, partitioner.right() - note_at.x).dim())
 }
 
 /// The band that joins the stations, colored as far as the record has come.
-fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
+fn conveyor(model: &Model<'_>, layout: &Layout) -> Item {
     let steps = [SendPhase::Key, SendPhase::Bytes, SendPhase::Hash, SendPhase::Sign, SendPhase::Pick];
     let link = |pair: &[SendPhase]| {
         let from = layout.station(pair[0]);
@@ -107,11 +106,10 @@ fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
 }
 
 /// Draws the key. A caption that names a key that is drawn nowhere else points at this station.
-pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let chip = layout.key_chip();
     let station = layout.station(SendPhase::Key);
     let name = |key: Option<&str>| key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());
-    let size = if layout.form == Form::Roomy { font_size::TITLE } else { font_size::BODY };
     let heading = match layout.form {
         Form::Rows => Font::SMALL_BOLD.text(station.at(0.0, 0.5).offset(6.0, 0.0), tr!("Key")).fit(ROW_TITLE_MAX),
         _ => Font::BODY_BOLD.text(chip.at(0.5, 0.0).offset(0.0, -14.0), tr!("Key")).middle().fit(chip.width),
@@ -119,7 +117,7 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     // The passing record lies on the key until it leaves, and carries the words.
     let is_covered = layout.form != Form::Rows && model.phase == SendPhase::Key && model.decision().is_some();
     let label = if is_covered { "" } else { model.key_label() };
-    let mut item = Item::new("key").with_all(marks::key_chip(chip, label, model.style, size, Emphasis::Edged));
+    let mut item = Item::new("key").with_all(Tile::new(label, model.style).parts(chip));
     item = item.with(heading).named(name(model.key.as_deref()), model.style.tone).cause();
     let past = model.run.past.iter().rev().filter_map(|event| model.source.sent(event)).take(NAMED_MAX);
     let future = model.run.future.iter().filter_map(|event| model.source.sent(event)).take(NAMED_MAX);
@@ -131,7 +129,7 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     picture.add(item.label(tr!("Key: {key}", key = model.key_label())).inside(producer));
 }
 
-fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     // The station's menu offers the other encodings.
     let titles = [tr!("Turn it into bytes"), tr!("Serialize"), tr!("Bytes")].map(str::to_owned);
     let mut item = station(model, layout, SendPhase::Bytes, "serializer", &titles);
@@ -280,7 +278,7 @@ fn sign_titles(sign: SignRule, is_digest: bool) -> Vec<&'static str> {
     }
 }
 
-fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     // Before a key has been hashed, the stations show the client's rule.
     let hashed = model.hashed();
     let planned = model.client.and_then(|client| match client.key_rule {
@@ -325,7 +323,7 @@ fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
 /// 32 bits and the number that they stand for; empty cells until the record gets here.
 fn bits(
     model: &Model<'_>,
-    layout: &Layout<'_>,
+    layout: &Layout,
     phase: SendPhase,
     value: Option<(u32, String)>,
     has_sign: bool,
@@ -380,7 +378,7 @@ fn bits(
 }
 
 /// A heading and a sentence in place of the hash and sign stations.
-fn message(layout: &Layout<'_>, name: &str, heading: &str, detail: &str, tone: Tone) -> Item {
+fn message(layout: &Layout, name: &str, heading: &str, detail: &str, tone: Tone) -> Item {
     let area = layout.panel();
     let is_row = layout.form == Form::Rows;
     let body = match tone {
@@ -389,7 +387,13 @@ fn message(layout: &Layout<'_>, name: &str, heading: &str, detail: &str, tone: T
     };
     let room = area.width - 14.0;
     let pitch = if is_row { 14.6 } else { 17.0 };
-    let lines = font::wrap(detail, font_size::SMALL, Face::Sans, room, if is_row { 2 } else { 4 });
+    let lines = font::wrap(
+        detail,
+        font_size::SMALL,
+        Face::Sans,
+        room,
+        ((area.height / pitch) as usize).saturating_sub(1).clamp(1, 4),
+    );
     let at = |row: usize| area.center().offset(0.0, (row as f32 - lines.len() as f32 / 2.0) * pitch);
     let title = text(at(0), heading)
         .size(if is_row { font_size::SMALL } else { font_size::BODY })

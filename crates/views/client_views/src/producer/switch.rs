@@ -44,7 +44,7 @@ fn wording(model: &Model<'_>) -> (Vec<String>, Option<String>) {
     }
 }
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let (titles, formula) = wording(model);
     let content = layout.content(SendPhase::Pick);
     let tone = model.tone;
@@ -81,7 +81,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     picture.add(outlets(model, layout, chosen));
 }
 
-fn outlet_count(model: &Model<'_>, layout: &Layout<'_>) -> usize {
+fn outlet_count(model: &Model<'_>, layout: &Layout) -> usize {
     match layout.outlet_pitch {
         Some(_) => model.topic.partition_count(),
         None => usize::from(layout.form != Form::Rows),
@@ -89,7 +89,7 @@ fn outlet_count(model: &Model<'_>, layout: &Layout<'_>) -> usize {
 }
 
 /// A numbered circle for each partition, or a single plain one if there are too many.
-fn outlets(model: &Model<'_>, layout: &Layout<'_>, chosen: Option<usize>) -> Item {
+fn outlets(model: &Model<'_>, layout: &Layout, chosen: Option<usize>) -> Item {
     let largest = if layout.form == Form::Rows { 10.0 } else { 13.0 };
     let radius = layout.outlet_pitch.map_or(7.0, |pitch| (pitch / 2.0 - 1.0).min(largest));
     let outlet = |index: usize| {

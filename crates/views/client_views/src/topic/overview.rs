@@ -17,9 +17,16 @@ pub fn details(input: &Input<'_>) -> &'static [&'static str] {
     if input.size.is_narrow() { &[] } else { OVERVIEW_LAYERS }
 }
 
+const USUAL_BROKERS: usize = 3;
+
 fn model<'a>(input: &Input<'a>) -> Option<Model<'a>> {
     let layers = layers::of_overview(input.subject);
     let mut model = Model::new(input, layers, &names_in_view(input, layers))?;
+
+    // Whoever starts with the smallest whole system meets its brokers later: in their own view, or when one fails.
+    let is_smallest = [model.producers.len(), model.topics.len(), model.readers.len()] == [1; 3]
+        && model.run.last.brokers.len() <= USUAL_BROKERS;
+    model.layers.brokers = !(is_smallest && model.may_command()) || input.subject.options.shows_details;
     model.owners = viewkit::moved::owners(input);
     Some(model)
 }

@@ -5,7 +5,7 @@ use flow::Model;
 use flow::process::is_running;
 use flow::producer_status::{self, family};
 use messages::tr;
-use moves::actions::{Offer, Verb};
+use moves::actions::{Offer, Verb, streams};
 use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Segment};
 use viewkit::{Offers, Press, libraries};
 
@@ -48,7 +48,7 @@ fn library_menu(
     Some(Control::new(format!("{id}/library"), tr!("Library: {name}"), kind).named(Press::MENU.on(id)))
 }
 
-/// Send, the buttons that end a transaction, and the library menu.
+/// Send, the buttons that begin or end a transaction, and the library menu.
 pub fn all(model: &Model<'_>, (id, name): (&str, &str), now: &ProducerSnapshot, offers: &Offers) -> Vec<Control> {
     let button = |verbs: &[Verb]| offers.button(id, name, verbs).filter(|_| model.may_command());
 
@@ -66,5 +66,21 @@ pub fn all(model: &Model<'_>, (id, name): (&str, &str), now: &ProducerSnapshot, 
         button(&[verb]).or_else(|| if is_transactional { disabled() } else { None })
     };
     let menu = library_menu(model, (id, name), now, library_entries(model, &now.name));
-    [main, ending(Verb::Commit), ending(Verb::Abort), menu].into_iter().flatten().collect()
+
+    // A stream commits by itself, until the user begins a transaction. Only a lone producer has room to offer that.
+    let spec = model.run.starts.producer(&now.name, model.run.snapshot.moment);
+    let begin = spec.as_ref().and_then(streams::begin);
+    let calls = match begin {
+        Some(_) if model.producers.len() == 1 => [button(&[Verb::Begin]).map(spelled_out), None],
+        Some(_) => [None, None],
+        None => [ending(Verb::Commit), ending(Verb::Abort)],
+    };
+    [main].into_iter().chain(calls).chain([menu]).flatten().collect()
+}
+
+fn spelled_out(mut button: Control) -> Control {
+    if let ControlKind::Button(_, style) = &mut button.kind {
+        *style = ButtonStyle::text(tr!("Begin transaction"), style.variant);
+    }
+    button
 }

@@ -34,7 +34,7 @@ pub fn match_sends(from: &mut Picture, to: &Picture) {
 
 /// Whether a picture marks keys or partitions that the other run has elsewhere.
 pub fn has_marks(picture: &Picture) -> bool {
-    picture.tone_of(super::NAME).or(picture.tone_of(super::margin::NAME)).is_some()
+    picture.tone_of(super::NAME).or(picture.tone_of(super::BEFORE)).is_some()
 }
 
 /// Leaves only the records in motion, because nothing else has happened between two runs.

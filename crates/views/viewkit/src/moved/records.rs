@@ -2,19 +2,16 @@
 
 use std::rc::Rc;
 
-use engine::snapshot::{Fate, LogRecord};
+use engine::snapshot::LogRecord;
 use messages::tr;
-use picture::marks::{self, Emphasis};
-use picture::{Action, Area, Item, ItemId, Part, Shape, Tone, ViewChange};
+use picture::{Action, Item, ItemId, Tone, ViewChange};
 
 use super::{Keys, MovedKey};
-use crate::logs::{self, CHIP_PARTS, Lane, Topic};
-use crate::{Font, Input, Run, font_size};
+use crate::logs::{self, Topic};
+use crate::{Font, Input, Run};
 
 /// The name by which lessons refer to all marked records.
 pub const NAME: &str = "rerouted";
-/// The least height of a record that has room for a tag under its key.
-pub const TAGGED_HEIGHT: f32 = 30.0;
 /// Begins the selection of a moved key.
 const SELECTION: &str = "moved:";
 /// The most entries that are looked at for each record, and that get an outline.
@@ -79,66 +76,11 @@ impl MovedKeys {
         highest.map_or(0.0, |number| Font::SMALL.width(&tag_for(&crate::names::short_partition(number))))
     }
 
-    /// Returns the longest wording of a record's tag that fits a width.
-    pub fn tag(&self, input: &Input<'_>, entry: &MovedKey, room: f32) -> Option<String> {
-        let number = entry.before;
-        let full = input.run().partition_name(&entry.topic, number);
-        let wordings = [full, number.to_string()].map(|name| tag_for(&name));
-        wordings.into_iter().find(|wording| Font::SMALL.width(wording) <= room)
-    }
-
     /// Gives a moved record its name, its description and its click.
     pub fn describe(&self, input: &Input<'_>, entry: &MovedKey, mut item: Item) -> Item {
         let partition = input.run().partition_name(&entry.topic, entry.before);
         item.label = item.label.map(|label| tr!("{label}. In the other run, it went to {partition}"));
         item.named(NAME, Tone::Ink).on_click(select(entry))
-    }
-
-    /// Redraws a record of a lane: a moved one with its tag in place of its value, and any other without its color.
-    pub fn restyle(&self, input: &Input<'_>, lane: &Lane<'_>, stored: &LogRecord, mut item: Item) -> Item {
-        let Some(key) = logs::key_of(&stored.record).filter(|_| self.has_any()) else { return item };
-        let entry = self.of(lane.log.topic, lane.log.number, stored);
-        let fate = stored.origin.and_then(|origin| origin.fate);
-
-        // An aborted record stays gray, and the stripes of an open one would hide white text.
-        let emphasis = match entry {
-            _ if fate == Some(Fate::Aborted) => Emphasis::Quiet,
-            None => Emphasis::Quiet,
-            Some(entry) if self.is_selected(entry) && fate != Some(Fate::Open) => Emphasis::Solid,
-            Some(_) => Emphasis::Edged,
-        };
-        let style = input.run().keys.of(Some(key));
-        let label = logs::key_label(Some(key));
-        let chip = lane.chip(stored.offset, label, style, emphasis);
-        item.parts.splice(..chip.len(), chip);
-        let slot = lane.slot(stored.offset);
-        let room = Area { height: slot.height, ..lane.content(stored.offset) };
-
-        // A record without a second line has its key in the middle.
-        let Some(entry) = entry else {
-            let is_blank = |part: &Part| matches!(&part.shape, Shape::Text(value) if value.width() == 0.0);
-            if item.parts[CHIP_PARTS..].iter().all(is_blank) {
-                item.parts
-                    .splice(1..3, marks::key_chip(room, label, style, lane.cells.font_size, emphasis).split_off(1));
-            }
-            return item;
-        };
-
-        // The key moves up to make room for the tag.
-        let tag = self.tag(input, entry, room.width - 2.0).filter(|_| room.height >= TAGGED_HEIGHT);
-        if let Some(tag) = tag {
-            let line = (room.height / 2.0).min(17.0);
-            let upper = Area::around(room.center().offset(0.0, -line / 2.0), room.width, line);
-            let size = if line >= 16.0 { lane.cells.font_size.min(font_size::BODY) } else { font_size::SMALL };
-            let words = marks::key_chip(upper, label, style, size, emphasis).into_iter().skip(1);
-            let ink = if emphasis == Emphasis::Solid { Tone::Panel } else { Tone::Ink };
-            let tag = Font::SMALL.text(room.center().offset(0.0, line / 2.0 - 0.5), tag).middle().tone(ink);
-            item.parts.splice(1..3, words);
-            let marks =
-                item.parts.split_off(CHIP_PARTS).into_iter().filter(|part| !matches!(part.shape, Shape::Text(_)));
-            item = item.with_all(marks).with(tag);
-        }
-        self.describe(input, entry, item)
     }
 }
 

@@ -80,7 +80,7 @@ impl Names {
                 ["partition:", "tile:", "awaited:", "was:", "left:", "due:"].iter().any(|kind| id.starts_with(kind))
             };
             let is_tag = |item: &Item| {
-                matches!(screen.view, "topic" | "overview" | "transaction" | "pipeline" | "group")
+                matches!(screen.view, "topic" | "overview" | "transaction" | "pipeline" | "group" | "producer")
                     && has_frame(own_id(item))
             };
             let items = screen.items.iter().filter(|item| !is_tag(item));

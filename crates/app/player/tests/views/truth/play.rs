@@ -111,7 +111,7 @@ fn add_staged(stop: &mut Stop, player: &Player, stage: Stage) {
     player.set_stage(stage);
     let room = player.room().expect("every view is linked");
     let picture = at_rest(&mut player, room.size);
-    stop.misfits.extend(room::check_stage(&player, stage, &room, &picture));
+    stop.misfits.extend(room::check_stage(stage, &room, &picture));
 
     // Playing must change neither the detail nor the size.
     player.to_start();

@@ -1,8 +1,7 @@
 //! Checks the three rules for room: spare room is used, a slide keeps its text size, and what matters is folded last.
 
 use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Size};
-use player::Player;
-use views::{Leeway, Room, Stage, View};
+use views::{Room, Stage, View};
 
 use super::play::Stop;
 use super::screen::{Breach, own_id, texts};
@@ -16,16 +15,8 @@ pub const SLIDES: [Size; 2] = [Size::new(630.0, 320.0), Size::new(818.0, 330.0)]
 const FILLED_MIN: f32 = 0.6;
 
 /// Checks a picture that has been fitted to its stage.
-pub fn check_stage(player: &Player, stage: Stage, room: &Room, picture: &Picture) -> Vec<Breach> {
+pub fn check_stage(stage: Stage, room: &Room, picture: &Picture) -> Vec<Breach> {
     let mut breaches = Vec::new();
-    let subject = player.subject();
-    let shown = room.layers.clone().unwrap_or_default();
-    let own = subject.layers.clone().unwrap_or_default();
-
-    // Only a slide drops detail, and only detail that the author did not ask for.
-    let unasked = if let Leeway::Layers { unasked } = &subject.leeway { &unasked[..] } else { &[] };
-    let dropped = own.iter().find(|layer| !(shown.contains(layer) || stage.is_slide && unasked.contains(layer)));
-    breaches.extend(dropped.map(|layer| ("a layer was dropped", layer.clone())));
 
     // A view without a subject draws only a notice.
     let top = picture.item("outcome").map_or(0.0, |headline| headline.bounds().bottom());

@@ -3,7 +3,8 @@
 use engine::event::{Codec, Record};
 use engine::scenario::ProducerPlan;
 use messages::{bytes, grouped, short_duration, tr, trn};
-use picture::marks::{self, Emphasis, KeyStyle};
+use parts::record::Record as Tile;
+use picture::marks::KeyStyle;
 use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Size, Tone, font, point};
 use viewkit::Font;
 use viewkit::font_size::SMALL;
@@ -243,7 +244,7 @@ impl Boxes<'_> {
             let style = self.style(record);
             let words = label(record);
             let name = logs::key_of(record).map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());
-            let parts = marks::key_chip(cell(place), &words, style, SMALL, Emphasis::Plain);
+            let parts = Tile::new(&words, style).parts(cell(place));
             let chip = Item::new(self.ids.claim(record)).with_all(parts);
             let chip = chip.named(name, style.tone).label(tr!("Record {key}", key = words)).inside(parent);
             self.picture.add(chip.enters_from(self.source).floating());
