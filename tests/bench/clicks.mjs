@@ -36,7 +36,11 @@ async function clickTime(link, lastLine) {
   const page = await context.newPage();
   page.setDefaultTimeout(180_000);
   await page.goto(`${server.base}#/s/${link}`);
-  await page.locator(".view-tabs [data-tab=overview]").click();
+  // The reference has tabs for some views, and the script's button in the bar.
+  const [views, tab] = [page.locator(".play-views select"), page.locator(".view-tabs [data-tab=overview]")];
+  await views.waitFor();
+  await ((await tab.isVisible()) ? tab.click() : views.selectOption("overview"));
+  await page.getByLabel("More tools").click();
   await page.locator(".play-bar").getByRole("button", { name: "Script" }).click();
   await page.waitForFunction(([field, line]) => field.value.includes(line), [await page.getByLabel("Figure text").elementHandle(), lastLine]);
   const devtools = await context.newCDPSession(page);

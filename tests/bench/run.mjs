@@ -73,9 +73,11 @@ async function play(base, scenario, view, { speed, start = 0 } = {}) {
   await page.reload();
   await page.locator("#loading").waitFor({ state: "detached" });
   const tab = page.locator(`.view-tabs [data-tab=${view.toLowerCase()}]`);
-  const more = page.getByRole("combobox", { name: "More views" });
+  const more = page.locator(".play-views select");
   await more.waitFor();
   await ((await tab.isVisible()) ? tab.click() : more.selectOption(view.toLowerCase()));
+  // The reference has tabs for some views, and a time bar that does not fold.
+  for (const unfold of await page.locator(".time-more").all()) await unfold.click();
   if (speed) await page.getByRole("combobox", { name: /speed/i }).selectOption({ label: speed });
   await page.getByRole("button", { name: /^play/i }).first().click();
   return { context, page };

@@ -17,7 +17,7 @@ async function changeViews(page, mark) {
     await page.locator(`.figure[data-view=${title.toLowerCase()}] .picture-svg text`).first().waitFor({ state: "attached" });
     await page.waitForTimeout(500);
   };
-  const more = page.locator(".more-views select");
+  const more = page.locator(".play-views select");
   for (const label of await more.locator("option:not([value=''])").allTextContents()) {
     await show(label.replace(/ view$/, ""), () => more.selectOption({ label }));
   }
@@ -102,11 +102,11 @@ const tabVisit = (title, buttons) => ({
 /** The visits of the playground, a goal and the home page, by name. */
 export const PAGES = {
   playground: {
-    open: simulationAt("#/play"),
+    open: simulationAt("#/play?scenario=order-story"),
     use: (page, mark) => watchAndPress(page, mark, 16, ["Send: mobile-app", "Add a partition: orders", "Add a consumer: shipping"]),
   },
   "playground-views": { open: simulationAt("#/play?scenario=shop"), use: changeViews },
-  "playground-switches": { open: simulationAt("#/play"), use: switchLibraries },
+  "playground-switches": { open: simulationAt("#/play?scenario=order-story"), use: switchLibraries },
   "goal-slider": { open: simulationAt("#/learn/segments-and-index?step=sparser"), use: moveSlider },
   "transactions-tab": tabVisit("Transactions", ["Commit: Producer", "Send fare: Producer", "Off"]),
   "rebalances-tab": tabVisit("Rebalances", ["Add a consumer", "Crash: Consumer A", "KIP-848"]),

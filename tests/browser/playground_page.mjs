@@ -11,6 +11,9 @@ export const expectOpen = (page, title) => expect(page.locator(".play-examples")
 /** An example without a script, in the topic view. */
 export const SHOP = "#/play?scenario=shop";
 
+/** An example with two producers, two topics, two groups and its brokers. */
+export const ORDERS = "#/play?scenario=order-story";
+
 /** The example whose script commits a transaction and starts consumer B. */
 export const SCRIPTED = "#/play?scenario=try-overview";
 
@@ -87,6 +90,12 @@ export async function openFile(page, file) {
   await useTool(page, "Examples");
   await page.getByLabel("Open a file").setInputFiles(file);
 }
+
+export const viewList = (page) => page.locator(".play-views").getByRole("combobox", { name: "View" });
+export const chooseView = (page, label) => viewList(page).selectOption({ label });
+
+/** Shows the speed, the simulated time and the buttons for the key moments. */
+export const unfoldTimeBar = (root) => root.getByRole("button", { name: "More playback controls" }).click();
 
 export const moreTools = (page) => page.getByLabel("More tools");
 

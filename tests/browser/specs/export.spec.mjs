@@ -5,7 +5,7 @@ import MarkdownIt from "markdown-it";
 
 import { expect, test } from "../fixtures.mjs";
 import { PHONE, openLesson } from "../lesson_page.mjs";
-import { card, clickItem, node, openPlayground, rest, tool, moreTools, useTool } from "../playground_page.mjs";
+import { card, clickItem, moreTools, node, openPlayground, rest, tool, useTool, viewList } from "../playground_page.mjs";
 import { published } from "../snippets.mjs";
 import { snippet } from "../share_dialog.mjs";
 
@@ -101,7 +101,7 @@ test("the playground is embedded with its commands, view, focus and time", { tag
   await rest(page);
   await page.locator(".track").click();
   await rest(page);
-  await page.getByRole("combobox", { name: "More views" }).selectOption("replication");
+  await viewList(page).selectOption("replication");
   await moreTools(page).click();
   await page.getByRole("combobox", { name: "Focus" }).selectOption("orders-2");
   await moreTools(page).click();

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, advanceTo, openLesson, pressNext, settled, speedUp, step } from "../lesson_page.mjs";
-import { card, clickItem, fromScenarios, node, openPlayground, script, tool } from "../playground_page.mjs";
+import { card, clickItem, fromScenarios, node, openPlayground, script, tool, useTool } from "../playground_page.mjs";
 
 /** @import { Page } from "@playwright/test" */
 
@@ -119,7 +119,7 @@ test("undo and redo survive a visit to another page", { tag: "@workbench" }, asy
   await kill(page, 1);
   await kill(page, 2);
   await tool(page, "Undo").click();
-  await expect(tool(page, "Redo")).toHaveAttribute("aria-disabled", "false");
+  await expect(page.locator(".play-more").getByLabel("Redo")).toHaveAttribute("aria-disabled", "false");
 
   await page.goto("#/embed");
   await script(page).fill("keys one");
@@ -130,7 +130,7 @@ test("undo and redo survive a visit to another page", { tag: "@workbench" }, asy
 
   await page.goBack();
   await expectDown(page, 1);
-  await tool(page, "Redo").click();
+  await useTool(page, "Redo");
   await expectDown(page, 2);
   await tool(page, "Undo").click();
   await tool(page, "Undo").click();

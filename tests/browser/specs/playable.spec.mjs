@@ -1,26 +1,26 @@
 // What makes every figure playable: buttons and switches in the picture, "More", Details, and room on a large screen.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP } from "../lesson_page.mjs";
-import { SHOP, node, openPlayground, rest, tool } from "../playground_page.mjs";
+import { SHOP, chooseView, node, openPlayground, rest, tool, viewList } from "../playground_page.mjs";
 
 test.use({ viewport: LAPTOP });
 
 const button = (page, name) => page.locator(".picture-box").getByRole("button", { name });
-const tab = (page, name) => page.locator(".view-tabs").getByRole("button", { name });
 
-test("the playground has five tabs and a closed drawer, and a change of view keeps the time", { tag: "@picture" }, async ({ page }) => {
+test("the playground has a list of views and a closed drawer, and a change of view keeps the time", { tag: "@picture" }, async ({ page }) => {
   await openPlayground(page);
-  await expect(tab(page)).toHaveText(["Overview", "Keys", "Transactions", "Groups", "Brokers"]);
+  const views = await viewList(page).locator("option").allTextContents();
+  expect(views.slice(0, 5)).toEqual(["Overview", "Keys", "Transactions", "Groups", "Brokers"]);
   await expect(page.locator(".drawer.open")).toHaveCount(0);
   await rest(page);
   const clock = page.getByText(/^t = /);
   const time = await clock.textContent();
   for (const [title, view] of Object.entries({ Keys: "keys", Transactions: "transaction", Groups: "group", Brokers: "cluster" })) {
-    await tab(page, title).click();
+    await chooseView(page, title);
     await expect(page.locator(`[data-view=${view}] [role=treeitem]`).first()).toBeAttached();
     await expect(clock).toHaveText(time);
   }
-  await page.getByRole("combobox", { name: "More views" }).selectOption("pipeline");
+  await viewList(page).selectOption("pipeline");
   await page.locator("[data-view=pipeline] [data-control=offer] button").click();
   await expect(node(page, "outcome")).toBeAttached();
 });
@@ -28,25 +28,25 @@ test("the playground has five tabs and a closed drawer, and a change of view kee
 test("the playground's views have their switches, and a switch can be undone", { tag: "@moves" }, async ({ page, axe }) => {
   await openPlayground(page, SHOP);
   await rest(page);
-  await tab(page, "Group").click();
+  await chooseView(page, "Groups");
   await button(page, "Cooperative").click();
   await expect(button(page, "Cooperative")).toHaveAttribute("aria-pressed", "true");
   await tool(page, "Undo").click();
   await expect(button(page, "Cooperative")).toHaveAttribute("aria-pressed", "false");
-  await tab(page, "Keys").click();
+  await chooseView(page, "Keys");
   await button(page, "Sarama").click();
   await expect(button(page, "Sarama")).toHaveAttribute("aria-pressed", "true");
-  await tab(page, "Transaction").click();
+  await chooseView(page, "Transactions");
   await expect(button(page, /^Commit/)).toBeVisible();
   await button(page, "Details").click();
   await expect(page.locator(".picture-svg")).toContainText(/epoch/i);
   await axe();
 });
 
-test("the Keys tab adds partitions now, and offers another run for fewer", { tag: "@workbench" }, async ({ page, axe }) => {
+test("the Keys view adds partitions now, and offers another run for fewer", { tag: "@workbench" }, async ({ page, axe }) => {
   await openPlayground(page);
   await rest(page);
-  await tab(page, "Keys").click();
+  await chooseView(page, "Keys");
   await button(page, "Increase Partitions").click();
   await expect(page.locator("[data-control=partitions] output")).toHaveText("4");
   await tool(page, "Undo").click();

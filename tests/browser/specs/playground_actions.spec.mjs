@@ -1,7 +1,7 @@
 // Every basic action takes at most two clicks in the topic view: by mouse, by keyboard and on a phone.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
-import { SHOP, card, clickItem, enterButton, enterItem, node, openPlayground, rest, status, useTool } from "../playground_page.mjs";
+import { SHOP, card, clickItem, enterButton, enterItem, node, openPlayground, rest, status, unfoldTimeBar, useTool } from "../playground_page.mjs";
 
 const byPointer = { open: clickItem, press: (_, button) => button.click() };
 const WAYS = [
@@ -26,6 +26,7 @@ for (const [name, options, way] of WAYS) {
 
     test(`the playground's actions take two clicks by ${name}`, { tag: name === "phone" ? ["@engine", "@moves", "@workbench"] : [] }, async ({ page, axe }) => {
       await openPlayground(page, SHOP);
+      await unfoldTimeBar(page);
       await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "5×" });
       const press = (button) => way.press(page, card(page).getByRole("button", { name: button, exact: true }));
       const act = async (id, button) => {

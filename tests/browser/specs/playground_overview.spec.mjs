@@ -1,13 +1,13 @@
 // The playground's first screen: its controls, cards, dock and keyboard path, and the widget with the overview.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
-import { SCRIPTED, card, clickItem, enterItem, node, openPlayground, openTerminal, rest, status, tool, useTool } from "../playground_page.mjs";
+import { ORDERS, SCRIPTED, card, clickItem, enterItem, moreTools, node, openPlayground, openTerminal, rest, status, tool, useTool } from "../playground_page.mjs";
 import { copyLink } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP });
 
-/** The site's header has 10, the toolbar 13, the picture 13 and the time bar 5. */
-const CONTROLS_MAX = 41;
+/** The site's header has 10, the toolbar 6, the picture 13 and the time bar 3. */
+const CONTROLS_MAX = 32;
 const KEY_PRESSES_MAX = 15;
 const WORKBENCH = { tag: "@workbench" };
 
@@ -29,7 +29,7 @@ test("an example opens on a running overview with few controls", WORKBENCH, asyn
 
 test("the library is switched with few key presses from the top of the page", WORKBENCH, async ({ page }) => {
   await openPlayground(page);
-  const library = control(page, "producer:mobile-app/library");
+  const library = control(page, "producer:shop/library");
   await expect(library).toHaveText("Java");
   let presses = 0;
   const press = async (key) => {
@@ -50,7 +50,7 @@ test("the library is switched with few key presses from the top of the page", WO
 for (const viewport of [LAPTOP, PHONE]) {
   test(`at ${viewport.width} px a card stays below the headline, and leads to another view`, WORKBENCH, async ({ page }) => {
     await page.setViewportSize(viewport);
-    await openPlayground(page);
+    await openPlayground(page, ORDERS);
     await rest(page);
     const headline = await box(page, '.picture-svg [data-id="outcome"]');
     for (const id of ["producer:checkout", "topic:orders", "topic:payments"]) {
@@ -67,7 +67,7 @@ for (const viewport of [LAPTOP, PHONE]) {
 }
 
 test("a producer's card sends to another topic", WORKBENCH, async ({ page }) => {
-  await openPlayground(page);
+  await openPlayground(page, ORDERS);
   await clickItem(page, "producer:mobile-app");
   await expect(card(page).getByLabel("Send to")).toHaveValue("orders");
   await card(page).getByLabel("Send to").selectOption("payments");
@@ -99,12 +99,12 @@ test("the terminal docks beside the picture", WORKBENCH, async ({ page }) => {
   const stage = await box(page, ".play-stage");
   expect(await box(page, ".drawer")).toMatchObject({ x: expect.closeTo(stage.x + stage.width), y: before.y, height: before.height });
   await page.getByRole("button", { name: "Close the drawer" }).click();
-  await expect(tool(page, "Terminal")).toBeFocused();
+  await expect(moreTools(page)).toBeFocused();
 });
 
 test("a large window magnifies the picture and the time bar, and a card still opens beside its item", WORKBENCH, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await openPlayground(page);
+  await openPlayground(page, ORDERS);
   await rest(page);
   const [stage, picture] = [await box(page, ".play-stage"), await box(page, ".picture-svg")];
   const factor = picture.width / (await page.locator(".picture-svg").evaluate((svg) => svg.viewBox.baseVal.width));

@@ -3,7 +3,7 @@ import MarkdownIt from "markdown-it";
 
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
-import { card, clickItem, node, openPanel, openPlayground, openScript, rest, status, tool, useTool } from "../playground_page.mjs";
+import { ORDERS, card, chooseView, clickItem, node, openPanel, openPlayground, openScript, rest, status, tool, unfoldTimeBar, useTool } from "../playground_page.mjs";
 import { snippet } from "../share_dialog.mjs";
 import { published } from "../snippets.mjs";
 
@@ -23,15 +23,17 @@ for (const viewport of [LAPTOP, PHONE]) {
     await page.setViewportSize(viewport);
     await openPlayground(page);
     const steps = [
-      ["producer:checkout/commit", /press Commit/, "You asked checkout to commit."],
-      ["group:shipping/add-consumer", /add a consumer/, "You added B to group shipping."],
-      ["producer:mobile-app/library", /switch mobile-app/, "You switched mobile-app from Java to librdkafka."],
-      ["topic:orders/add-partition", /press \+ Partition/, "You asked to grow orders to 4 partitions."],
+      ["group:billing/add-consumer", /Add a consumer/, "You added B to group billing."],
+      ["producer:shop/begin", /Begin a transaction/, "transaction"],
+      ["producer:shop/commit", /Commit it/, "You asked shop to commit."],
+      ["producer:shop/library", /Switch to librdkafka/, "You switched shop from Java to librdkafka."],
+      ["topic:orders/add-partition", /Add a partition/, "You asked to grow orders to 4 partitions."],
     ];
     await axe();
     for (const [id, hint, result] of steps) {
       await expect(status(page)).toContainText(hint);
       await expect.poll(() => outlined(page)).toEqual([id]);
+      if (viewport === LAPTOP) await expect(page.locator(".play-hint")).toContainText(hint);
       await expect.poll(() => status(page).evaluate((line) => line.scrollHeight - line.clientHeight + line.scrollWidth - line.clientWidth)).toBeLessThan(2);
       await control(page, id).click();
       if (id.endsWith("library")) await page.getByRole("menuitem", { name: "librdkafka" }).click();
@@ -40,6 +42,35 @@ for (const viewport of [LAPTOP, PHONE]) {
     await expect.poll(() => outlined(page)).toEqual([]);
   });
 }
+
+test("closing a hint ends the tour", WORKBENCH, async ({ page }) => {
+  await openPlayground(page);
+  await page.getByRole("button", { name: "End the tour" }).click();
+  await expect(page.locator(".play-hint")).toHaveCount(0);
+  await expect.poll(() => outlined(page)).toEqual([]);
+});
+
+test("Present keeps the run and its buttons", WORKBENCH, async ({ page, axe }) => {
+  await openPlayground(page);
+  await tool(page, "Present").click();
+  await expect(page.locator(".play-bar")).toBeHidden();
+  await expect(page.locator(".play-hint")).toBeHidden();
+  await control(page, "group:billing/add-consumer").click();
+  await expect(node(page, "consumer:B")).toBeAttached();
+  await axe();
+  await page.keyboard.press("Escape");
+  await expect(tool(page, "Present")).toBeFocused();
+  await expect(node(page, "consumer:B")).toBeAttached();
+});
+
+test("the time bar has play and the track, until it is unfolded", WORKBENCH, async ({ page }) => {
+  await openPlayground(page);
+  const bar = page.locator(".play .time");
+  await expect(bar.getByRole("button")).toHaveCount(2);
+  await expect(bar.locator(".readout")).toBeHidden();
+  await unfoldTimeBar(page);
+  for (const part of [bar.locator(".readout"), bar.getByLabel("Speed"), bar.getByLabel("Next key moment")]) await expect(part).toBeVisible();
+});
 
 test("an empty cluster is built from its placeholders", WORKBENCH, async ({ page, axe }) => {
   await openPlayground(page);
@@ -75,7 +106,7 @@ test("an empty cluster is built from its placeholders", WORKBENCH, async ({ page
 });
 
 test("a producer's card sends a value and then a tombstone for the same key", WORKBENCH, async ({ page, axe }) => {
-  await openPlayground(page);
+  await openPlayground(page, ORDERS);
   await clickItem(page, "producer:mobile-app");
   const [key, value] = ["Key", "Value"].map((name) => card(page).getByLabel(name, { exact: true }));
   await key.fill("");
@@ -104,7 +135,7 @@ test("a topic's card opens at its title, and a refusal covers nothing", WORKBENC
   await page.keyboard.press("Escape");
   await expect(card(page)).toBeHidden();
 
-  await page.getByRole("button", { name: "Keys", exact: true }).click();
+  await chooseView(page, "Keys");
   await page.getByRole("button", { name: "Decrease Partitions" }).click();
   await expect(page.locator(".play-problems")).toContainText("Kafka cannot remove partitions");
   const stage = await box(page, ".play-stage");
@@ -112,12 +143,12 @@ test("a topic's card opens at its title, and a refusal covers nothing", WORKBENC
   expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
 });
 
-test("every tab has the same time bar", WORKBENCH, async ({ page }) => {
+test("every view has the same time bar", WORKBENCH, async ({ page }) => {
   await openPlayground(page);
   await rest(page);
   const buttons = page.locator(".play .time > button, .play .time-steps > button");
   const count = await buttons.count();
-  await page.getByRole("button", { name: "Brokers", exact: true }).click();
+  await chooseView(page, "Brokers");
   await page.locator("[data-view=cluster] [role=treeitem]").first().waitFor({ state: "attached" });
   await expect(buttons).toHaveCount(count);
   await useTool(page, "Play at constant speed");
@@ -134,7 +165,7 @@ test("the causes of the last event open in view", { tag: "@panels" }, async ({ p
 });
 
 test("the previews stay near the playhead, and the HTML snippet keeps its lines in Markdown", WORKBENCH, async ({ page, host }) => {
-  await openPlayground(page);
+  await openPlayground(page, ORDERS);
   await control(page, "producer:mobile-app/send").click();
   await rest(page);
   const now = await millis(page.locator(".play-time"));

@@ -154,7 +154,7 @@ impl Record {
 
     /// The whole tile, and what lies on it. Only a settled record has a raised edge, so that every other state also
     /// differs without color.
-    fn body(&self, area: Area) -> [Part; 2] {
+    pub fn body(&self, area: Area) -> [Part; 2] {
         let tone = self.style.tone;
         let edge = tone.shade(Shade::Edge);
         let radius = corner(area);

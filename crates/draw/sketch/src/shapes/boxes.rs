@@ -22,7 +22,7 @@ pub fn width_range(thing: &Thing) -> WidthRange {
 pub fn painted(shape: Part, style: Style) -> Part {
     let outlined = match style.tone {
         Some(tone) => shape.fill(tone.shade(Shade::Tint)).stroke(tone.shade(Shade::Vivid), 1.25),
-        None => shape.fill(Tone::Panel).stroke(Tone::Dim.shade(Shade::Strong), 1.0),
+        None => shape.fill(Tone::Panel).stroke(Tone::Dim.shade(Shade::Strong), 1.25),
     };
     if style.is_dashed { outlined.fill(Tone::Panel).dash(style.dash()) } else { outlined }
 }
@@ -46,11 +46,10 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, area: Area) {
     let area = Area { height: height.max(area.height), ..area };
 
     // Draw the outline. A cylinder's lid pushes the text down.
-    let style = |usual| Style { tone: thing.style.tone.or(Some(usual)), ..thing.style };
     let (mut parts, lowered) = match thing.kind {
         Kind::Text => (Vec::new(), 0.0),
-        Kind::Store => (cylinder(area, style(Tone::Series(8))), LID - 1.0),
-        _ => (vec![painted(Part::rect(area, 10.0), style(Tone::Series(0)))], 0.0),
+        Kind::Store => (cylinder(area, thing.style), LID - 1.0),
+        _ => (vec![painted(Part::rect(area, 14.0), thing.style)], 0.0),
     };
 
     // Center the paragraphs in the shape as one block.

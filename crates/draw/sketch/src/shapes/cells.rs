@@ -2,16 +2,19 @@
 
 use std::ops::Range;
 
-use picture::{Area, Item, Part, Shade, Tone, point, text};
+use parts::record::Record;
+use picture::marks::KeyStyle;
+use picture::{Area, Color, Item, Part, Shade, Tone, point, text};
 
 use super::boxes::painted;
-use crate::model::{Cells, End, Kind, Mark, Sketch, Thing};
+use crate::model::{Cells, End, Kind, Mark, Sketch, Style, Thing};
 use crate::sheet::Sheet;
 use crate::words::{SMALL, SMALL_BOLD, TITLE, WidthRange, fill};
 
 const PADDING: f32 = 7.0;
 const GAP: f32 = 3.0;
 const PITCH_MIN: WidthRange = WidthRange::new(22.0, 38.0);
+const TILE_MIN: f32 = 32.0;
 const OFFSET_HEIGHT: f32 = 16.0;
 const BRACKET: f32 = 9.0;
 /// The maximum factor by which the records of a log are widened to fill spare space.
@@ -142,13 +145,13 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, logs: &LogColumns, index: usize,
     let paragraphs = Vec::from_iter(wrapped);
     let words_height = paragraphs.iter().map(|words| words.height()).fold(0.0, f32::max);
     let offset_height = if cells.first_offset.is_some() { OFFSET_HEIGHT } else { 0.0 };
-    let height = (words_height + offset_height + 8.0).max(34.0);
+    let height = (words_height + 12.0).max(TILE_MIN) + offset_height;
 
     // The title is beside the first line of cells if it has a column, and otherwise above the cells.
     let is_beside = columns.title > 0.0;
     let title = TITLE.wrap(&thing.title, if is_beside { columns.title - PADDING } else { inner.width });
     let mut y = area.y + PADDING;
-    let title_top = if is_beside { y + (height - title.height()) / 2.0 } else { y - GAP };
+    let title_top = if is_beside { y + (height + offset_height - title.height()) / 2.0 } else { y - GAP };
     let title_area = Area::new(inner.x + GAP, title_top, title.width(), title.height());
     y += if is_beside { 0.0 } else { title.height() };
 
@@ -159,15 +162,19 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, logs: &LogColumns, index: usize,
         for cell in line.clone() {
             let body = Area::new(x, y, columns.pitches[cell] - GAP, height);
             let style = thing.style_of(cell).unwrap_or(thing.style);
-            let (above, below) = body.inset(0.0, 4.0).split_top(offset_height, 0.0);
+            let (above, below) = body.split_top(offset_height, 0.0);
             let offset = cells.first_offset.map(|first| (first + cell as u64).to_string());
-            let offset_at = if words_height > 0.0 { above.center() } else { body.center() };
-            let ink = if style.is_dashed { Tone::Faint } else { Tone::Ink };
+            let (ground, ink) = if offset.is_some() { tile(below, style) } else { plain(below, style) };
             let item = sheet
                 .start(sketch, End::cell(index, cell), body)
-                .with(painted(Part::rect(body, 6.0), style))
-                .with_all(offset.iter().map(|offset| text(offset_at, offset).size(12.0).dim().middle()))
-                .with_all(paragraphs[cell].centered(below).map(|line| line.tone(ink)));
+                .with(Part::rect(body, 0.0))
+                .with_all(ground)
+                .with_all(
+                    offset
+                        .iter()
+                        .map(|offset| text(above.center().offset(0.0, -1.0), offset).size(12.0).dim().middle()),
+                )
+                .with_all(paragraphs[cell].centered(below).map(|line| line.color(ink)));
             sheet.items.push(item.label(spoken(thing, cells, cell)));
             x += columns.pitches[cell];
         }
@@ -176,10 +183,25 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, logs: &LogColumns, index: usize,
 
     // The card's height is known only now. It is inserted before the cells, so that it is behind them.
     let whole = Area { height: y - area.y, ..area };
-    let card = Part::rect(whole, 10.0).fill(Tone::Dim.shade(Shade::Wash)).stroke(Tone::Dim.shade(Shade::Strong), 1.25);
+    let card = Part::rect(whole, 12.0).fill(Color::LANE);
     let item = sheet.start(sketch, End::whole(index), whole).with(card);
     sheet.items.insert(first_item, item.with_all(title.texts(title_area)));
     sheet.words.push(title_area);
+}
+
+/// A cell of a log looks like a record. Returns its body, and the color of its text.
+fn tile(area: Area, style: Style) -> (Vec<Part>, Color) {
+    if style.is_dashed {
+        return plain(area, style);
+    }
+    let tone = style.tone.unwrap_or(Tone::Dim);
+    let body = Record::new("", KeyStyle { tone, sign: None }).body(area);
+    (body.into(), tone.shade(Shade::OnFace))
+}
+
+fn plain(area: Area, style: Style) -> (Vec<Part>, Color) {
+    let ink = if style.is_dashed { Tone::Faint } else { Tone::Ink };
+    (vec![painted(Part::rect(area, 6.0), style)], ink.into())
 }
 
 fn spoken(thing: &Thing, cells: &Cells, cell: usize) -> String {

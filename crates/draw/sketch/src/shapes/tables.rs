@@ -34,7 +34,7 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, rows: &[Vec<String
 
     // Build one item per row, as tall as its tallest cell. The first row is the header, which is tinted.
     let mut y = title_area.bottom() + if table.title.is_empty() { 0.0 } else { PADDING };
-    let tone = table.style.tone.unwrap_or(Tone::Series(6));
+    let tone = table.style.tone.unwrap_or(Tone::Dim);
     let mut items = Vec::new();
     for (row, texts) in rows.iter().enumerate() {
         let wrapped = texts.iter().zip(&widths).map(|(text, width)| font(row).wrap(text, width - 2.0 * PADDING));

@@ -67,7 +67,8 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Sizing<'_>, scale:
     };
     draw_demand(picture, input, model, &row(0));
     for (index, side) in model.sides.iter().enumerate() {
-        draw_side(picture, input, model, (side, marks::member_tone(index)), &row(index + 1));
+        let tone = if model.bottleneck().id == side.id { Tone::Accent } else { Tone::Dim };
+        draw_side(picture, input, model, (side, tone), &row(index + 1));
     }
     picture.explain(Swatch::Hatched, Tone::Bad, "Demand that is not met");
 }
@@ -122,7 +123,8 @@ fn draw_side(picture: &mut Picture, input: &Input<'_>, model: &Sizing<'_>, (side
         [format!("{most}{}", count(blocks, side.unit)), grouped(blocks)].map(|it| format!("{it} × {each}{need}"));
 
     // The bar shows the capacity of this side.
-    let filled = Part::rect(row.span(0, total), 4.0).fill(tone.shade(Shade::Solid));
+    let filled =
+        Part::rect(row.span(0, total), 4.0).fill(tone.shade(if is_bottleneck { Shade::Solid } else { Shade::Strong }));
     let bar = Item::new(id).with(marks::lane(row.track)).with(filled).named(id, tone);
     let (bar, role) = if is_bottleneck { (bar.named("bottleneck", tone), ", the bottleneck") } else { (bar, "") };
     picture.add(bar.label(format!("{}{role}: {} ({})", side.title, byte_rate(total), sums[0])).cause());
@@ -141,7 +143,8 @@ fn draw_side(picture: &mut Picture, input: &Input<'_>, model: &Sizing<'_>, (side
     // An arrow shows that the capacity goes beyond the scale.
     if total > row.scale {
         let end = row.track.at(1.0, 0.5);
-        let arrow = Part::arrow([end.offset(-20.0, 0.0), end.offset(-4.0, 0.0)], Tone::Panel, 2.0);
+        let ink = if is_bottleneck { Tone::Panel } else { Tone::Ink };
+        let arrow = Part::arrow([end.offset(-20.0, 0.0), end.offset(-4.0, 0.0)], ink, 2.0);
         picture.add(Item::new(format!("beyond:{id}")).with(arrow));
     }
 

@@ -6,6 +6,7 @@ use engine::{Command, NodeId};
 use moves::actions;
 use moves::actions::{Offer, Verb};
 use ordering::Order;
+use parts::tag;
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point};
 use viewkit::layout::Attention;
 use viewkit::{Font, Offers, font_size, gap, shapes};
@@ -106,7 +107,7 @@ fn branch(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, card: A
     let item = Item::new(model.id(&format!("branch:{}", broker.id)));
     let line = match broker.outage {
         None if broker.is_stalled => item.with(Part::line(route, Tone::Warn.shade(Shade::Tint), 8.0)),
-        None => item.with(Part::line(route, Tone::Good.shade(Shade::Tint), 8.0)),
+        None => item.with(Part::line(route, Tone::Ink.shade(Shade::Wash), 8.0)),
         Some(_) => item.with(Part::line(route, Tone::Bad, 1.5).dash(Dash::Dotted)),
     };
     picture.add(line);
@@ -148,7 +149,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
     };
     let keep = (broker.partitions.len() as f32 * 24.0).min(rest.width - 32.0);
     let row = offers.place(picture, (&id, &format!("Broker {}", broker.id)), &[verbs], rest, keep);
-    chips(picture, model, broker, Area::around(row.center(), row.width, 18.0));
+    chips(picture, model, broker, Area::around(row.center(), row.width, 20.0));
 }
 
 /// The partitions of a broker, with their names if those fit.
@@ -163,12 +164,15 @@ fn chips(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, row: Are
     for (index, partition) in broker.partitions.iter().enumerate() {
         let id = model.id(&ItemId::partition_of(partition.topic, partition.number).to_string());
         let short = if has_one_topic { model.run.brief_partition(partition.number) } else { String::new() };
-        let name = Font::SMALL_BOLD.centered(cell(index), &[model.label(partition), short, String::new()]);
-        let body = Part::rect(cell(index), 5.0).fill(Model::tone_of(partition).shade(Shade::Strong));
-        let item = Item::new(&id)
-            .with(if partition.is_stuck { body.stroke(Tone::Bad, 2.0) } else { body })
-            .with(name)
-            .named(id, Model::tone_of(partition));
+        let area = cell(index);
+        let fits = |name: &String| tag::width(name, area.height) <= area.width + 2.0;
+        let name = [model.label(partition), short].into_iter().find(fits).unwrap_or_default();
+
+        // A tag has the color of its partition's share of the pool.
+        let [body, name] = tag::post(area, &name, tag::State::Plain);
+        let (edge, width) = if partition.is_stuck { (Tone::Bad, 2.0) } else { (Tone::Ink, 1.25) };
+        let body = body.fill(Model::tone_of(partition).shade(Shade::Strong)).stroke(edge, width);
+        let item = Item::new(&id).with(body).with(name).named(id, Model::tone_of(partition));
         let (kind, tone) = if partition.is_stuck { ("stuck", Tone::Bad) } else { ("healthy", Tone::Good) };
         picture.add(item.named(model.id(kind), tone).floating());
     }

@@ -3,10 +3,11 @@
 
 use config_keys::{Configured, Key};
 use engine::NodeId;
+use parts::{Face, client};
 
 use moves::actions::Verb;
+use picture::point;
 use picture::{Action, Area, Color, Dash, Handle, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone};
-use picture::{marks, point};
 use viewkit::shapes::Pill;
 use viewkit::{Find, Font};
 
@@ -143,7 +144,7 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (Vec<[String; 2]>, Tone, Vec<
             let is_at_issue = diagram.participants.digest.interests.idempotence;
             let detail = if is_idempotent && is_at_issue { "Idempotent" } else { detail };
             let detail = if detail == own { "" } else { detail };
-            (vec![[own, detail.to_owned()]], Tone::Accent, client("producer", name))
+            (vec![[own, detail.to_owned()]], Tone::Ink, client("producer", name))
         }
         NodeId::Consumer { name } => {
             // The subtitle adds the isolation level or the kind of client, unless the title already says it.
@@ -160,8 +161,7 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (Vec<[String; 2]>, Tone, Vec<
             if lane.role == Role::Coordinator || lane.has_taken_over(run) {
                 names.push("coordinator".to_owned());
             }
-            let tone = lane.only_partition().map_or(Tone::Ink, |(_, key)| run.keys.of(key.as_deref()).tone);
-            (broker_titles(diagram, lane, *id), tone, names)
+            (broker_titles(diagram, lane, *id), Tone::Ink, names)
         }
         NodeId::Controller | NodeId::Admin => (vec![[own, String::new()]], Tone::Ink, Vec::new()),
     }
@@ -183,24 +183,46 @@ fn heading(diagram: &Diagram<'_>, lane: &Lane, x: f32) -> Item {
     let mut fonts = [Font::BODY_BOLD, Font::SMALL_BOLD].into_iter().skip(usize::from(is_tight));
     let font = fonts.find(|font| font.width(title) <= width).unwrap_or(Font::SMALL);
 
-    // A participant that is down has a dashed red box.
+    // A client is round and a broker is a frame. One that is down is dashed and red.
     let is_down = controls::is_down(diagram.input, &lane.node);
+    let is_client = matches!(lane.node, NodeId::Producer { .. } | NodeId::Consumer { .. });
+    let outline = Part::rect(area, if is_client { area.height / 2.0 } else { 10.0 });
     let body = match tone {
-        _ if is_down => marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.25).dash(Dash::Dashed),
-        Tone::Ink => marks::card(area),
-        tone => marks::tinted_card(area, tone),
+        _ if is_down => outline.fill(Tone::Bad.shade(Shade::Wash)).stroke(Tone::Bad, 1.25).dash(Dash::Dashed),
+        Tone::Ink => outline.fill(Tone::Panel).stroke(Tone::Wire, 1.25),
+        tone => outline.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.25),
     };
+
+    // Its avatar or its icon stands before the text, if that leaves the text its room.
+    let words = font.width(title).max(Font::SMALL.width(detail));
+    let (sign, rest) = area.split_left(area.height - 4.0, 0.0);
+    let has_sign = words + 8.0 <= rest.width;
+    let at = sign.center().offset(2.0, 0.0);
+    let sign = match &lane.node {
+        NodeId::Producer { name } | NodeId::Consumer { name } if has_sign => avatar(diagram, name, at, is_down),
+        NodeId::Broker { .. } if has_sign => vec![Part::icon(Icon::Server, at, 15.0, Tone::Dim)],
+        _ => Vec::new(),
+    };
+    let area = if sign.is_empty() { area } else { rest.split_right(6.0, 0.0).1 };
 
     // Add both lines of text. A title without a subtitle is centered vertically.
     let first = font.fit(area.center().offset(0.0, if detail.is_empty() { 0.0 } else { -7.5 }), &[title], width);
     let said = [title.as_str(), detail, if is_down { "down" } else { "" }];
     let item = Item::new(format!("lane:{}", lane.id()))
         .with(body)
+        .with_all(sign)
         .with(first.middle().tone(if is_down { Tone::Bad } else { tone }))
         .with(Font::SMALL.fit(area.center().offset(0.0, 8.0), &[detail], width).middle().dim())
         .label(said.into_iter().filter(|words| !words.is_empty()).collect::<Vec<_>>().join(", "));
     let item = names.into_iter().fold(item, |item, name| item.named(name, tone));
     if is_down { item.named("crash", Tone::Bad) } else { item }
+}
+
+fn avatar(diagram: &Diagram<'_>, name: &str, center: Point, is_down: bool) -> Vec<Part> {
+    let subject = diagram.input.subject;
+    let face = Face::of_all([subject.label(name)]).remove(0);
+    let face = Face { icon: subject.icons.get(name).and_then(|icon| parts::icon(icon)), ..face };
+    client::avatar(&face, center, 13.0, if is_down { client::State::Crashed } else { client::State::Running }, None)
 }
 
 /// Draws a drag handle with up and down chevrons.
