@@ -38,7 +38,9 @@ fn release(spec: &ProducerSpec) -> Option<Command> {
 
 /// Begins a transaction that the stream then writes into. A producer without a `transactional.id` restarts with one.
 pub fn begin(spec: &ProducerSpec) -> Option<Offer> {
-    let stream = of(spec).filter(|_| !is_in_users_transaction(spec))?;
+    // A stream with longer transactions usually has one open.
+    let has_none_open = |stream: &&Workload| stream.records_per_transaction.is_none_or(|count| count == 1);
+    let stream = of(spec).filter(has_none_open).filter(|_| !is_in_users_transaction(spec))?;
     let producer = spec.name.clone();
     let mut commands = vec![Command::SetWorkload { producer: producer.clone(), workload: None }];
     if !spec.configs.contains_key(TRANSACTIONAL_ID) {

@@ -6,7 +6,7 @@ use picture::{Area, Point, Size, point};
 use viewkit::{Font, gap};
 use world::{Offsets, Plan, World};
 
-use super::model::{Model, SendPhase};
+use super::model::{Model, SendPhase, SendState};
 
 /// The room for the title of a station that is drawn as a row.
 pub const ROW_TITLE_MAX: f32 = 66.0;
@@ -74,7 +74,10 @@ impl Layout {
         let wide = CARDS.into_iter().filter(|(.., width)| model.input.size.width >= *width);
         let mut all = Vec::from_iter(wide.map(|(form, height, _)| Layout::with_card(model, form, height)));
         if all.is_empty() {
-            all.extend(ROWS_HEIGHTS.map(|height| Layout::with_card(model, Form::Rows, height)));
+            // An error's message needs the higher card.
+            let has_message = matches!(model.state, SendState::Failed(_) | SendState::Blocked);
+            let heights = &ROWS_HEIGHTS[..if has_message { 1 } else { 2 }];
+            all.extend(heights.iter().map(|height| Layout::with_card(model, Form::Rows, *height)));
         }
         all
     }

@@ -387,13 +387,8 @@ fn message(layout: &Layout, name: &str, heading: &str, detail: &str, tone: Tone)
     };
     let room = area.width - 14.0;
     let pitch = if is_row { 14.6 } else { 17.0 };
-    let lines = font::wrap(
-        detail,
-        font_size::SMALL,
-        Face::Sans,
-        room,
-        ((area.height / pitch) as usize).saturating_sub(1).clamp(1, 4),
-    );
+    let count = ((area.height / pitch).round() as usize).saturating_sub(1).clamp(1, 4);
+    let lines = font::wrap(detail, font_size::SMALL, Face::Sans, room, count);
     let at = |row: usize| area.center().offset(0.0, (row as f32 - lines.len() as f32 / 2.0) * pitch);
     let title = text(at(0), heading)
         .size(if is_row { font_size::SMALL } else { font_size::BODY })

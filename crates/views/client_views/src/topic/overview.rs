@@ -26,7 +26,7 @@ fn model<'a>(input: &Input<'a>) -> Option<Model<'a>> {
     // Whoever starts with the smallest whole system meets its brokers later: in their own view, or when one fails.
     let is_smallest = [model.producers.len(), model.topics.len(), model.readers.len()] == [1; 3]
         && model.run.last.brokers.len() <= USUAL_BROKERS;
-    model.layers.brokers = !(is_smallest && model.may_command()) || input.subject.options.shows_details;
+    model.layers.brokers = !(is_smallest && input.subject.options.opens_cards) || input.subject.options.shows_details;
     model.owners = viewkit::moved::owners(input);
     Some(model)
 }

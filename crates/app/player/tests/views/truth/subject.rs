@@ -59,6 +59,14 @@ impl Kind {
             Kind::Broker if screen.view == "replication" => {
                 partitions(screen, state).iter().flat_map(|(_, it)| &it.replicas).map(u32::to_string).collect()
             }
+            // The playground leaves out the brokers of its smallest system while all of them run.
+            Kind::Broker
+                if screen.view == "overview"
+                    && screen.subject.options.opens_cards
+                    && is_smallest_and_healthy(state) =>
+            {
+                BTreeSet::new()
+            }
             Kind::Broker => state.snapshot.brokers.iter().map(|broker| broker.id.to_string()).collect(),
             Kind::Topic => state.topics().map(|topic| topic.name.to_string()).collect(),
             Kind::Partition => partitions(screen, state).into_iter().map(|(name, _)| name).collect(),
@@ -209,4 +217,10 @@ fn missing_records(screen: &Screen<'_>, notes: &[Note], name: &str, log: &Partit
         count => counts.clone().sum::<u64>() == count || counts.any(|own| (count..=count + copies).contains(&own)),
     };
     (!drawn.is_empty() && !is_counted).then(|| ("record left out", format!("{name} at {missing:?}")))
+}
+
+fn is_smallest_and_healthy(state: &State) -> bool {
+    let readers = BTreeSet::from_iter(state.live_consumers().into_iter().map(|(name, group)| group.unwrap_or(name)));
+    let runs = state.snapshot.brokers.iter().all(|broker| broker.state == engine::snapshot::BrokerState::Running);
+    runs && state.snapshot.producers.len() <= 1 && state.topics().count() <= 1 && readers.len() <= 1
 }
