@@ -38,6 +38,12 @@ export async function rest(page) {
 /** Clicks an item near its left edge, where no record lies over it. */
 export async function clickItem(page, id) {
   await rest(page);
+  // The overview of the default example has no brokers.
+  if (id.startsWith("broker:") && (await node(page, id).count()) === 0) {
+    await chooseView(page, "Brokers");
+    await node(page, id).waitFor({ state: "attached" });
+    await rest(page);
+  }
   const box = await page.locator(`.play svg [data-id="${id}"]`).boundingBox();
   const corner = { x: box.x + 14, y: box.y + Math.min(14, box.height / 2) };
   // A pause can stop a record in flight over the corner of its partition.

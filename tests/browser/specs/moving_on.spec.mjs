@@ -25,7 +25,7 @@ async function kill(page, id) {
 }
 
 /** @type {(page: Page, id: number) => Promise<void>} */
-const expectDown = (page, id) => expect(node(page, `broker:${id}`)).toHaveAttribute("aria-label", /Down/);
+const expectDown = (page, id) => expect(node(page, `broker:${id}`)).toHaveAttribute("aria-label", /down/i);
 
 /** @param {Page} page */
 async function leaveAndReturn(page) {
@@ -134,7 +134,7 @@ test("undo and redo survive a visit to another page", { tag: "@workbench" }, asy
   await expectDown(page, 2);
   await tool(page, "Undo").click();
   await tool(page, "Undo").click();
-  await expect(node(page, "broker:1")).not.toHaveAttribute("aria-label", /Down/);
+  await expect(node(page, "broker:1")).not.toHaveAttribute("aria-label", /down/i);
 });
 
 for (const address of ["#/play", "#/play?scenario=shop"]) {

@@ -81,7 +81,7 @@ const KEPT = {
     at: "#/play",
     values: ["broker:1", "broker:2"],
     enter: (tab, id) => clickItem(tab, id).then(() => press(card(tab), /^Kill/)),
-    shows: (tab, id) => expect(node(tab, id)).toHaveAttribute("aria-label", /Down/),
+    shows: (tab, id) => expect(node(tab, id)).toHaveAttribute("aria-label", /down/i),
   },
   "a script with an error": { at: "#/play", open: (tab) => useTool(tab, "Script"), ...area("Figure text", "overview\ntopic one x=", "overview\ntopic two x=") },
   "a recording": {

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP } from "../lesson_page.mjs";
 import { seal } from "../links.mjs";
-import { SHOP, card, clickItem, expectOpen, fromScenarios, node, openFile, openPanel, openPlayground, openScript, rest, tool, moreTools, useTool } from "../playground_page.mjs";
+import { SHOP, card, chooseView, clickItem, expectOpen, fromScenarios, node, openFile, openPanel, openPlayground, openScript, rest, tool, moreTools, useTool, viewList } from "../playground_page.mjs";
 import { copyLink } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP });
@@ -12,7 +12,7 @@ test.use({ viewport: LAPTOP });
 async function kill(page, broker) {
   await clickItem(page, `broker:${broker}`);
   await card(page).getByRole("button", { name: "Kill" }).click();
-  await expect(node(page, `broker:${broker}`)).toHaveAttribute("aria-label", /Down/);
+  await expect(node(page, `broker:${broker}`)).toHaveAttribute("aria-label", /down/i);
 }
 
 test("the playground opens running, comes back as it was left, and shares it @smoke", async ({ page, context }) => {
@@ -21,12 +21,12 @@ test("the playground opens running, comes back as it was left, and shares it @sm
   await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
   await kill(page, 2);
   await page.reload();
-  await expect(node(page, "broker:2")).toHaveAttribute("aria-label", /Down/);
+  await expect(node(page, "broker:2")).toHaveAttribute("aria-label", /down/i);
   const link = await copyLink(page);
   await fromScenarios(page, /^One hot key/);
   await expectOpen(page, "One hot key");
   await page.goto(link);
-  await expect(node(page, "broker:2")).toHaveAttribute("aria-label", /Down/);
+  await expect(node(page, "broker:2")).toHaveAttribute("aria-label", /down/i);
   await page.goto("#/play?link=AAAA");
   await expect(page.getByRole("heading", { name: "This cannot be opened" })).toBeVisible();
 });
@@ -35,7 +35,7 @@ test("a lesson opens in the playground in its own view", async ({ page }) => {
   await page.goto("#/learn/one-key-two-libraries");
   await page.getByRole("button", { name: "More settings" }).click();
   await page.getByRole("link", { name: "Open in playground" }).click();
-  await expect(page.locator(".play").getByRole("button", { name: "Keys", exact: true, pressed: true })).toBeVisible();
+  await expect(viewList(page)).toHaveValue("keys");
   await expect(node(page, "producer:orders-service")).toBeAttached();
 });
 
@@ -52,7 +52,7 @@ test("a link is cut with two clicks, and the cluster view has cards and an inspe
   await expect(node(page, id)).toHaveAttribute("aria-label", /cut$/);
 
   await page.getByRole("button", { name: "Pause" }).click();
-  await page.getByRole("button", { name: "Brokers", exact: true }).click();
+  await chooseView(page, "Brokers");
   await page.locator("[data-view=cluster] [data-id='partition:orders-0'] path").first().click();
   await card(page).getByRole("button", { name: "Inspect" }).click();
   const inspector = page.getByRole("region", { name: "Inspector" });
@@ -67,7 +67,7 @@ test("two runs are compared, and later moves survive an edit of the initial stat
   await kill(page, 1);
   await page.getByRole("button", { name: "Pause" }).click();
   await page.getByRole("slider").press("Home");
-  await expect(node(page, "broker:1")).not.toHaveAttribute("aria-label", /Down/);
+  await expect(node(page, "broker:1")).not.toHaveAttribute("aria-label", /down/i);
   await kill(page, 3);
 
   const text = await openScript(page);
@@ -150,7 +150,7 @@ test("a link to day 30 shows its progress and can be cancelled", { tag: "@workbe
   await expect(dialog.getByRole("progressbar")).toBeVisible();
   await axe();
   await dialog.getByRole("button", { name: "Cancel" }).click();
-  await expectOpen(page, "The life of an order");
+  await expectOpen(page, "A first system");
 });
 
 test("a link past the memory limit opens at the limit, says so, and can go back", { tag: "@engine" }, async ({ stage }) => {

@@ -15,7 +15,7 @@ const broker = (page, id) => node(page, `broker:${id}`);
 async function kill(page, id) {
   await clickItem(page, `broker:${id}`);
   await card(page).getByRole("button", { name: "Kill" }).click();
-  await expect(broker(page, id)).toHaveAttribute("aria-label", /Down/);
+  await expect(broker(page, id)).toHaveAttribute("aria-label", /down/i);
 }
 
 test("commands survive a reload of an example and of a link", { tag: "@workbench" }, async ({ page }) => {
@@ -27,14 +27,14 @@ test("commands survive a reload of an example and of a link", { tag: "@workbench
 
   // The first address still opens the example, and the replaced run is kept.
   await page.goto("#/play?scenario=shop");
-  await expect(broker(page, 1)).not.toHaveAttribute("aria-label", /Down/);
+  await expect(broker(page, 1)).not.toHaveAttribute("aria-label", /down/i);
   await expect.poll(() => earlierRuns(page)).not.toBeNull();
 
   await page.goto(`#/s/${link}`);
-  await expect(broker(page, 1)).toHaveAttribute("aria-label", /Down/);
+  await expect(broker(page, 1)).toHaveAttribute("aria-label", /down/i);
   await kill(page, 2);
   await page.reload();
-  for (const id of [1, 2]) await expect(broker(page, id)).toHaveAttribute("aria-label", /Down/);
+  for (const id of [1, 2]) await expect(broker(page, id)).toHaveAttribute("aria-label", /down/i);
 });
 
 test("moves toward a lesson's goal survive a reload, and typing in its terminal causes a warning", async ({ page }) => {
@@ -65,7 +65,7 @@ test("a stored run survives when its opening is cancelled", async ({ page }) => 
   await page.evaluate((link) => localStorage.setItem("logarium.play", link), link);
   await page.goto("#/play");
   await page.getByRole("dialog", { name: /^Simulating/ }).getByRole("button", { name: "Cancel" }).click();
-  await expectOpen(page, "The life of an order");
+  await expectOpen(page, "A first system");
   await kill(page, 1);
   await expect.poll(() => earlierRuns(page)).toBe(link);
 });

@@ -102,7 +102,7 @@ test("each of two tabs keeps its run, and can open the other's", { tag: "@workbe
   await kill(second, 2);
   await expect.poll(() => second.evaluate(() => localStorage.getItem("logarium.earlier-runs"))).not.toBeNull();
   // A paused picture may still be blending into the kill.
-  for (const [tab, broker] of [[page, 1], [second, 2]]) await expect.poll(() => label(tab, broker)).toMatch(/Down/);
+  for (const [tab, broker] of [[page, 1], [second, 2]]) await expect.poll(() => label(tab, broker)).toMatch(/down/i);
   const [first, other] = [await label(page, 1), await label(second, 2)];
   await second.close();
   await page.reload();

@@ -47,7 +47,7 @@ test.describe("assignment lab", () => {
       await t.assertAccessible(opened);
       await button(opened.page, "Create payments with 6 partitions").click();
       await opened.page.getByLabel("Mark where equal partition numbers are apart").check();
-      await drawn(opened.page, "run1/group").filter({ hasText: / of 6/ }).waitFor();
+      await opened.page.locator('.picture-svg[aria-label*="of 6 partition numbers stay together"]').waitFor();
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, `${look}-links`);
       await t.assertAccessible(opened);

@@ -34,7 +34,7 @@ test.describe("stage", () => {
     await page.keyboard.press(" ");
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     await page.keyboard.press("Home");
-    await page.locator(".readout", { hasText: "t = 0.0 s" }).waitFor();
+    await page.locator(".readout", { hasText: "t = 0.0 s" }).waitFor({ state: "attached" });
     await page.keyboard.press("?");
     await page.getByRole("dialog", { name: "Keyboard shortcuts" }).waitFor();
   });
@@ -99,7 +99,7 @@ test.describe("stage", () => {
     await t.goToEnd(page);
     const event = page.locator(".log li", { hasText: "orders-1 at offset 1: cust-2" });
     await event.getByTitle("Go to this moment").click();
-    await page.locator(".readout", { hasText: "t = 0.505 s" }).waitFor();
+    await page.locator(".readout", { hasText: "t = 0.505 s" }).waitFor({ state: "attached" });
     await t.eventually(async () => {
       assert.equal(await page.locator(".log li", { hasText: "0.505 s" }).filter({ hasText: "offset 1: cust-2" }).count(), 1);
       assert.equal(await page.locator(".log li", { hasText: "cust-3" }).count(), 0, "what comes later is not told");

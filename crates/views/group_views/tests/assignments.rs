@@ -16,11 +16,11 @@ fn label<'a>(picture: &'a Picture, id: &str) -> &'a str {
 }
 
 #[test]
-fn a_tile_travels_to_the_consumer_that_joins() {
+fn a_tag_travels_to_the_consumer_that_joins() {
     let [before, after] = [1, 2].map(|at| draw(&format!("topics=orders:6&members=A&do=join:B,join:C&at={at}")));
-    let x = |picture: &Picture| picture.item("run3/partition:orders-2").expect("Sticky has the tile").position().x;
-    let halfway = x(&tween(&before, &after, 0.5));
-    assert!(x(&before) + 100.0 < halfway && halfway + 100.0 < x(&after));
+    let y = |picture: &Picture| picture.item("run3/partition:orders-2").expect("Sticky has the tag").position().y;
+    let halfway = y(&tween(&before, &after, 0.5));
+    assert!(y(&before) + 20.0 < halfway && halfway + 20.0 < y(&after));
     assert!(label(&after, "run3/consumer:C").starts_with("Consumer C: P2 and P5."));
     assert!(["3 moved", "4 moved"].iter().all(|count| after.summary.contains(count)), "{}", after.summary);
     assert!(after.summary.ends_with("CooperativeSticky: 2 partitions revoked, 2 moved."), "{}", after.summary);
@@ -29,14 +29,16 @@ fn a_tile_travels_to_the_consumer_that_joins() {
 #[test]
 fn range_keeps_equal_partition_numbers_together_and_round_robin_does_not() {
     let picture = draw("topics=orders:3,payments:3&members=A,B&links=yes");
-    let links = |lane: &str| picture.items.iter().filter(|item| item.id.starts_with(lane)).count();
-    assert_eq!((links("run1/link:"), links("run2/link:")), (3, 0));
+    let is_separated = |side: &str, number: u32| {
+        label(&picture, &format!("{side}/partition:payments-{number}")).ends_with("separated")
+    };
+    assert_eq!(["run1", "run2"].map(|side| (0..3).filter(|number| is_separated(side, *number)).count()), [0, 3]);
 }
 
 #[test]
-fn partitions_without_a_subscriber_have_a_seat_of_their_own() {
+fn partitions_without_a_subscriber_are_drawn_without_an_owner() {
     let picture = draw("topics=orders:2,payments:1&members=A:::orders");
-    assert!(label(&picture, "run1/consumer:Not assigned").starts_with("Not assigned: payments-0."));
+    assert_eq!(label(&picture, "run1/partition:payments-0"), "payments-0, not assigned");
 }
 
 #[test]

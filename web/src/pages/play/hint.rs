@@ -26,7 +26,7 @@ pub fn HintBubble(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let Some((text, bubble, factor)) = use_selector(playground, Rate::Table, placed_step) else {
         return Html::default();
     };
-    html! { <PlacedHint key={text} playground={playground.clone()} {text} {bubble} {factor} /> }
+    html! { <PlacedHint playground={playground.clone()} {text} {bubble} {factor} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -81,10 +81,10 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 </div>
             }
             if let Some(buttons) = finding { { buttons.clone() } }
-            if !is_narrow { <OtherVersion playground={playground.clone()} /> }
+            <div class="play-slot">if !is_narrow { <OtherVersion playground={playground.clone()} /> }</div>
             if compares { { mode_button(Icon::Compare, "Comparing", props.opens(Sheet::Compare)) } }
             if is_recording { { mode_button(Icon::Record, "Caption", record.clone()) } }
-            if is_preview_in_bar { <PreviewButton ..props.clone() /> }
+            <div class="play-slot">if is_preview_in_bar { <PreviewButton ..props.clone() /> }</div>
             if !is_narrow && check.is_some() { <ExamplesButton ..props.clone() /> }
             if !is_narrow && (can_undo || can_redo) { { undo.clone() } }
             if check.is_none() && finding.is_none() { <AddMenu playground={playground.clone()} /> }

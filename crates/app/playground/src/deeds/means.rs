@@ -28,6 +28,8 @@ fn is_means(command: &Command, earlier: &[Command], later: &[Command]) -> bool {
             begins || earlier.iter().any(|other| started(other) == Some(producer))
         }
         Command::BeginTransaction { .. } => sends_later,
+        // A stream only follows the transaction that the user begins or ends.
+        Command::SetWorkload { .. } => earlier.iter().chain(later).any(begins_or_ends_transaction),
         // The cleaner skips the active segment.
         Command::RollSegment { .. } => later.iter().any(|other| matches!(other, Command::CleanLog { .. })),
         Command::AlterGroupConfigs { .. } | Command::RemoveMembers { .. } => {
@@ -35,6 +37,13 @@ fn is_means(command: &Command, earlier: &[Command], later: &[Command]) -> bool {
         }
         _ => started(command).is_some_and(|name| closes_among(later, name)),
     }
+}
+
+fn begins_or_ends_transaction(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::BeginTransaction { .. } | Command::CommitTransaction { .. } | Command::AbortTransaction { .. }
+    )
 }
 
 fn started(command: &Command) -> Option<&str> {

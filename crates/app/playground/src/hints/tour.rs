@@ -5,7 +5,7 @@
 
 use engine::scenario::ProducerSpec;
 use engine::snapshot::{ClientProcess, ProducerState};
-use engine::{Command, Snapshot};
+use engine::{Command, Duration, Snapshot};
 use moves::actions::{Starts, has_ended, streams};
 use player::Player;
 use views::View;
@@ -16,6 +16,8 @@ use crate::examples::DEFAULT;
 /// The partition count with which the example creates `orders`.
 const FIRST_PARTITIONS: usize = 3;
 const PRODUCER: &str = "shop";
+/// The next step waits this long after an action, so that its result can play.
+const RESULT: Duration = Duration::from_secs(3);
 
 /// The run at the playhead.
 #[derive(Clone, Copy)]
@@ -76,6 +78,9 @@ pub fn next_step(player: &Player) -> Option<Hint> {
     }
     let snapshot = &run.snapshot(0);
     let past = run.commands().iter().filter(|timed| timed.moment <= snapshot.moment);
+    if past.clone().next_back().is_some_and(|last| player.now() < last.moment.time + RESULT) {
+        return None;
+    }
     let given = &Vec::from_iter(past.map(|timed| &*timed.command));
     let progress = Progress { snapshot, starts: &Starts::new(run.scenario(), run.commands()), given };
     let step = STEPS.iter().find(|step| (step.is_due)(progress))?;

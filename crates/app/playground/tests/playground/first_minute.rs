@@ -84,6 +84,8 @@ fn the_hints_point_at_each_control_in_turn_on_every_screen() {
             assert_eq!(page.hinted_control(), Some(control), "a step waits for the visitor");
             page.press(control, size);
             page.wait(1);
+            assert_eq!(page.hinted_control(), None, "the result plays first");
+            page.wait(2);
             pressed.push(control);
         }
         assert_eq!(pressed, Vec::from_iter(playground::hints::controls()));
@@ -196,21 +198,25 @@ fn the_hints_follow_the_run_in_any_order_and_through_undo() {
     };
     let mut page = Page::example(DEFAULT.id);
     page.press(begin, SCREENS[0]);
-    page.wait(1);
+    let restart = "restarted shop with transaction.timeout.ms=900000 and transactional.id=shop";
+    assert!(page.said().starts_with(&format!("You {restart} and called beginTransaction() on shop.")));
+    page.wait(3);
     assert_eq!(page.hinted_control(), Some(join));
     page.press(join, SCREENS[0]);
-    page.wait(1);
+    page.wait(3);
     assert_eq!(page.hinted_control(), Some(commit));
     page.click("producer:shop", "Abort");
+    page.wait(2);
     assert_eq!(page.hinted_control(), Some(switch));
     page.bench.undo(&mut page.player);
     page.finish();
+    page.wait(3);
     assert_eq!(page.hinted_control(), Some(commit));
 
     // Neither a new transaction nor a switch back to Java repeats a step.
     for label in ["Commit", "Begin", "librdkafka", "Java"] {
         page.click("producer:shop", label);
-        page.wait(1);
+        page.wait(3);
     }
     assert_eq!(page.hinted_control(), Some(grow));
     page.player.set_view(View::Keys);

@@ -52,6 +52,7 @@ fn a_click_writes_one_short_line_without_compiling_the_text() {
     for (item, label) in
         [("broker:2", "Isolate"), ("consumer:A", "Crash"), ("consumer:A", "Restart"), ("producer:web", "Freeze")]
     {
+        page.player.set_view(if item == "broker:2" { views::View::Cluster } else { views::View::Overview });
         page.click(item, label);
         assert!(!page.bench.is_busy());
     }

@@ -15,6 +15,8 @@ use world::{Content, Entry, Origin, PlacedLane, Plan, Tiles};
 use super::model::{Model, Replica};
 use super::wording;
 
+/// A narrower bar has no room for its count beside the sign of the next one.
+const BESIDE_SIGN_MIN: f32 = 56.0;
 /// A snapshot with this many records may have left older ones out. With fewer, missing offsets are compacted.
 const RECORDS_LISTED_MIN: usize = 8;
 /// The records of a run that are measured.
@@ -238,6 +240,10 @@ fn draw_bars(picture: &mut Picture, model: &Model<'_>, replica: &Replica<'_>, la
         if name == "single-copy" {
             tile.key.splice(..0, [format!("{} · {}", tile.key[0], tr!("Only one copy")), tr!("1 copy").to_owned()]);
             tile.sign = Some((Icon::Alert, model.single_copy_tone()));
+        }
+
+        if name == "replicated" && copied < safe && area.width < BESIDE_SIGN_MIN {
+            tile.key = vec![String::new()];
         }
         let mut bar = Item::new(format!("{name}:{}", replica.id)).with_all(tile.in_state(state).parts(area));
         bar.names.extend((name == "divergent" && count > 0).then(|| (name.to_owned(), Tone::Bad)));

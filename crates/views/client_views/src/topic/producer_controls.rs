@@ -71,16 +71,18 @@ pub fn all(model: &Model<'_>, (id, name): (&str, &str), now: &ProducerSnapshot, 
     let spec = model.run.starts.producer(&now.name, model.run.snapshot.moment);
     let begin = spec.as_ref().and_then(streams::begin);
     let calls = match begin {
-        Some(_) if model.producers.len() == 1 => [button(&[Verb::Begin]).map(spelled_out), None],
+        Some(_) if model.producers.len() == 1 => [button(&[Verb::Begin]).map(|button| spelled_out(button, name)), None],
         Some(_) => [None, None],
         None => [ending(Verb::Commit), ending(Verb::Abort)],
     };
     [main].into_iter().chain(calls).chain([menu]).flatten().collect()
 }
 
-fn spelled_out(mut button: Control) -> Control {
+fn spelled_out(mut button: Control, producer: &str) -> Control {
+    let words = tr!("Begin transaction");
+    button.label = tr!("{label}: {value}", label = words, value = producer);
     if let ControlKind::Button(_, style) = &mut button.kind {
-        *style = ButtonStyle::text(tr!("Begin transaction"), style.variant);
+        *style = ButtonStyle::text(words, style.variant);
     }
     button
 }
