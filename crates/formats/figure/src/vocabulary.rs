@@ -52,7 +52,7 @@ const fn view(spellings: &'static str, layers: &'static str, usual_layers: &'sta
 pub static VIEWS: [View; 15] = [
     view("cluster brokers", "offsets producers coordinators rates groups", "producers groups", CLUSTER),
     view("keys key", "", "", &[("keys", Text), ("topic", Text), PARTITIONS, CLIENT, ENCODING]),
-    view("producer", "code offsets empty-partitions batches", "empty-partitions", &[]),
+    view("producer", "code offsets empty-partitions batches", "offsets empty-partitions", &[]),
     view(
         "topic topics",
         "offsets replicas states empty-partitions split-keys values backlog positions",

@@ -29,8 +29,9 @@ const TILE_MIN: f32 = 26.0;
 /// The height that a picture asks for: for the topic's frame, and at most for each lane.
 const FRAME_HEIGHT: f32 = 50.0;
 const LANE_MAX: f32 = 52.0;
-/// A lane takes this much more if it has offsets, or records with a second line.
+/// A lane takes this much more if its records have a second line, or if it is one of a few that have offsets.
 const SECOND_LINE: f32 = 14.0;
+const HIGH_ROWS_MAX: usize = 3;
 /// How far a plan reaches above and below its things.
 const PLAN_MARGIN: f32 = 5.0;
 /// The width of a travelling record, and of one that has no room for its key.
@@ -108,7 +109,7 @@ impl Layout {
         let below = candidates.swap_remove(if world.tiles.needs_values { candidates.len() - 1 } else { 0 }).below;
         let lanes = world.topics[0].lanes.iter().filter(|lane| lane.rank.is_some()).count();
         let rows = lanes + usize::from(lanes < world.topics[0].lanes.len());
-        let is_high = world.tiles.needs_values || world.tiles.offsets == Offsets::Always;
+        let is_high = world.tiles.needs_values || (world.tiles.offsets != Offsets::Never && rows <= HIGH_ROWS_MAX);
         let limit = FRAME_HEIGHT + (LANE_MAX + if is_high { SECOND_LINE } else { 0.0 }) * rows as f32;
         below.y + Plan::measure(world, below.width).min(limit)
     }

@@ -39,7 +39,7 @@ pub fn describe(model: &Model<'_>, flow: &flow::Model<'_>, width: f32) -> World 
     let is_folded = |log: &Log<'_>| used.as_ref().is_some_and(|used| !used.contains(&log.number));
     let mut world = flow::describe(flow, &mut RecordIds::default(), &is_folded);
     world.brokers.clear();
-    world.tiles.offsets = if flow.layers.offsets { Offsets::Always } else { Offsets::Never };
+    world.tiles.offsets = if flow.layers.offsets { Offsets::WithRoom } else { Offsets::Never };
 
     // The numbers of keyless records need less room than their words.
     if model.is_keyless() {
