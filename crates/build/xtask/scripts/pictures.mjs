@@ -18,7 +18,7 @@ import { setting } from "../../../../tests/node/setting.mjs";
  * @typedef {import("playwright-core").Page} Page
  * @typedef {{ width: number, height: number }} Size
  * @typedef {object} Catalog
- * @property {Record<string, string | { address: string, open: string } | { src: string, view: string, at: number, press?: string[] }>} pages
+ * @property {Record<string, string | { address: string, open?: string, press?: string[] } | { src: string, view: string, at: number, press?: string[] }>} pages
  * @property {Record<string, Record<string, string | null>>} views
  * @property {Record<string, { src: string }>} renders
  */
@@ -68,7 +68,7 @@ function render(name, { src, ...options }) {
 /** @param {Catalog["pages"][string]} place */
 function capturePage(place) {
   if (typeof place === "string") return capture(place, PAGE_SIZE);
-  if ("address" in place) return capture(place.address, PAGE_SIZE, { open: place.open });
+  if ("address" in place) return capture(place.address, PAGE_SIZE, { open: place.open, press: place.press });
   // The playground plays an example at once, but opens a share link paused.
   const simulation = new api.Simulation(api.importScenario(readFileSync(place.src)).scenario);
   simulation.advance(place.at);
