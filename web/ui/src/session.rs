@@ -228,8 +228,7 @@ impl Session {
         self.0.factor.get()
     }
 
-    /// Fits the picture to a stage, and paints it at once unless other layers need a long look-ahead. An empty stage is
-    /// that of a hidden figure.
+    /// Fits the picture to a stage, and paints it at once. An empty stage is that of a hidden figure.
     pub fn set_stage(&self, stage: Stage) {
         let is_empty = stage.size.width <= 0.0 || stage.size.height <= 0.0;
         if is_empty || self.0.stage.replace(Some(stage)) == Some(stage) {

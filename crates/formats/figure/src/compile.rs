@@ -83,7 +83,6 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         is_hand_built: !story.infers || story.acts.iter().any(|act| act.is(moves::actions::Verb::Create)),
         last_action: last_action.unwrap_or_default(),
         layers: layers::of(sides),
-
         focus: report.take(focus(story)).flatten(),
         select: selection(story),
         headline: headline(story).map(str::to_owned),

@@ -1,7 +1,6 @@
 //! What the clients of the broker views have in common.
 
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
-use parts::Face;
 use parts::client::State;
 use parts::wire::Look;
 use picture::{Item, ItemId, Tone};
@@ -22,14 +21,13 @@ pub fn reserved(
     let subject = input.subject;
     let ids = Vec::from_iter(names.iter().map(|name| id(name)));
     let drawn = folding::kept(attention, &ids, count);
-    let faces = Face::of_all(names.iter().map(|name| subject.label(name)));
+    let faces = subject.faces(names);
     let mut clients = Vec::new();
     for (index, (name, face)) in names.iter().zip(faces).enumerate() {
         let id = ids[index].to_string();
-        let icon = subject.icons.get(*name).and_then(|icon| parts::icon(icon));
         let rank = drawn.contains(&index).then(|| attention.rank(&ids[index]).map_or(256, u16::from));
         let item = Item::new(&id).named(&id, Tone::Ink);
-        let mut client = Client::new(item, name, subject.label(name), Face { icon, ..face }, rank);
+        let mut client = Client::new(item, name, subject.label(name), face, rank);
         client.is_selected = subject.selection.as_ref() == Some(&id);
         clients.push(client);
     }

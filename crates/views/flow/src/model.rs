@@ -260,9 +260,9 @@ impl<'a> Model<'a> {
         let consumers = self.consumers.iter_mut().map(|consumer| (consumer.name, &mut consumer.face));
         let producers = self.producers.iter_mut().map(|producer| (producer.name, &mut producer.face));
         let clients = Vec::from_iter(consumers.chain(producers));
-        let faces = Face::of_all(clients.iter().map(|(name, _)| subject.label(name)));
-        for ((name, own), face) in clients.into_iter().zip(faces) {
-            *own = Face { icon: subject.icons.get(name).and_then(|icon| parts::icon(icon)), ..face };
+        let faces = subject.faces(&Vec::from_iter(clients.iter().map(|(name, _)| *name)));
+        for ((_, own), face) in clients.into_iter().zip(faces) {
+            *own = face;
         }
     }
 

@@ -201,6 +201,15 @@ impl Subject {
         self.labels.get(name).map_or(name, String::as_str)
     }
 
+    /// The faces of some clients, which differ from each other. A client with an icon shows that.
+    pub fn faces(&self, names: &[&str]) -> Vec<parts::Face> {
+        let mut faces = parts::Face::of_all(names.iter().map(|name| self.label(name)));
+        for (face, name) in faces.iter_mut().zip(names) {
+            face.icon = self.icons.get(*name).and_then(|icon| parts::icon(icon));
+        }
+        faces
+    }
+
     /// The label that the author gave a broker.
     pub fn broker_label(&self, id: u32) -> Option<&str> {
         self.labels.get(&format!("broker-{id}")).map(String::as_str)

@@ -47,16 +47,6 @@ impl Space {
         self
     }
 
-    /// Marks a picture's arrows as occupied, for a label without a background.
-    #[must_use]
-    pub fn avoiding_arrows(mut self, picture: &Picture) -> Space {
-        let parts = picture.items.iter().filter(|item| item.opacity > 0.0).flat_map(|item| &item.parts);
-        for arrow in parts.filter(|part| matches!(part.shape, Shape::Line(_, true))) {
-            self.add(arrow);
-        }
-        self
-    }
-
     /// Sets the minimum horizontal gap around labels.
     #[must_use]
     pub fn with_gap(self, gap: f32) -> Space {

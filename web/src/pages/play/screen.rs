@@ -1,6 +1,5 @@
 //! Lays the playground out: toolbar, picture or preview, time bar and dock.
 
-use super::hint::HintBubble;
 use std::rc::Rc;
 
 use course::Severity;
@@ -25,6 +24,7 @@ use super::card::Cards;
 use super::find::{FaultMarks, Finder, Watched, use_is_open};
 use super::gallery::Gallery;
 use super::handle::Playground;
+use super::hint::HintBubble;
 use super::panels::Panels;
 use super::preview::{Check, Preview};
 use super::progress::ProgressDialog;

@@ -61,9 +61,8 @@ pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
     // Consumers are inserted in order of their positions. One that is below the log start offset is red.
     let subject = model.input.subject;
     let consumers = Vec::from_iter(model.consumers().take(CONSUMERS_MAX));
-    let faces = Face::of_all(consumers.iter().map(|(name, _)| subject.label(name)));
+    let faces = subject.faces(&Vec::from_iter(consumers.iter().map(|(name, _)| *name)));
     for ((name, offset), face) in consumers.into_iter().zip(faces) {
-        let face = Face { icon: subject.icons.get(name).and_then(|icon| parts::icon(icon)), ..face };
         let tone = if offset < start { Tone::Bad } else { Tone::Ink };
         let id = ItemId::consumer(name).to_string();
         let name = subject.label(name);

@@ -52,7 +52,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         words
     });
 
-    // The avatar gives way to the name. The client library is named only if no control shows it. The call gets the remaining room.
+    // The avatar gives way to the name. The client library is named only if no control shows it.
     let size = if layout.form == Form::Rows { font_size::BODY } else { font_size::LARGE };
     let (avatar, beside) = room.split_left(2.0 * AVATAR + 2.0, gap::SMALL + 2.0);
     let avatar = (Font::bold(size).width(name) <= beside.width).then_some(avatar);
@@ -65,8 +65,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let call = if subject.shows("code") { call(model, call_room) } else { None };
 
     // The card is added before the call, which lies on top of it.
-    let face = parts::Face::of_all([name]).remove(0);
-    let face = parts::Face { icon: subject.icons.get(producer).and_then(|icon| parts::icon(icon)), ..face };
+    let face = subject.faces(&[producer]).remove(0);
     let look = model.now.map_or(client::State::Absent, flow::producers::look);
     let body = Part::rect(layout.card, 18.0).fill(Tone::Panel).stroke(Tone::Line, 1.25);
     let card = Item::new(&id)

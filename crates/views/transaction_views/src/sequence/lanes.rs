@@ -3,7 +3,7 @@
 
 use config_keys::{Configured, Key};
 use engine::NodeId;
-use parts::{Face, client};
+use parts::client;
 
 use moves::actions::Verb;
 use picture::point;
@@ -219,9 +219,7 @@ fn heading(diagram: &Diagram<'_>, lane: &Lane, x: f32) -> Item {
 }
 
 fn avatar(diagram: &Diagram<'_>, name: &str, center: Point, is_down: bool) -> Vec<Part> {
-    let subject = diagram.input.subject;
-    let face = Face::of_all([subject.label(name)]).remove(0);
-    let face = Face { icon: subject.icons.get(name).and_then(|icon| parts::icon(icon)), ..face };
+    let face = diagram.input.subject.faces(&[name]).remove(0);
     client::avatar(&face, center, 13.0, if is_down { client::State::Crashed } else { client::State::Running }, None)
 }
 
