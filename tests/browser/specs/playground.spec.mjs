@@ -53,7 +53,7 @@ test("a link is cut with two clicks, and the cluster view has cards and an inspe
 
   await page.getByRole("button", { name: "Pause" }).click();
   await chooseView(page, "Brokers");
-  await page.locator("[data-view=cluster] [data-id='partition:orders-0'] path").first().click();
+  await page.locator("[data-view=cluster] [data-id='partition:orders-0'] text").first().click();
   await card(page).getByRole("button", { name: "Inspect" }).click();
   const inspector = page.getByRole("region", { name: "Inspector" });
   await expect(inspector.getByRole("region", { name: "The log of each replica" })).toBeAttached();
