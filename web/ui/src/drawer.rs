@@ -206,7 +206,7 @@ pub fn use_inspector_for_selection(
         let subscription = session.listen(Rate::Table, move |_| {
             let selection = source.selection();
             let is_new = last.replace(selection.clone()) != selection;
-            let (view, has_cards) = source.read(|player| (player.view(), player.subject().options.opens_cards));
+            let (view, has_cards) = source.read(|player| (player.view(), player.has_cards()));
             let is_client = |id: &str| matches!(id.parse(), Ok(ItemId::Producer(_) | ItemId::Consumer(_)));
             let is_examined =
                 selection.as_deref().is_some_and(is_client) && source.read(|player| player.subject().symptom.is_some());

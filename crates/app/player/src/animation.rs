@@ -95,6 +95,8 @@ pub struct Animation {
     /// It was made from a rehearsal.
     pub is_lesson: bool,
     pub mode: PaceMode,
+    /// Whether quiet periods pass in real time instead of being skipped.
+    pub keeps_real_time: bool,
     /// In the playground, a timer that is still running at the end.
     pub deadline: Option<KeyMoment>,
 }
@@ -138,6 +140,7 @@ impl Animation {
             is_cut: cut.is_some(),
             is_lesson,
             mode,
+            keeps_real_time: false,
             deadline: None,
         };
 
@@ -146,19 +149,20 @@ impl Animation {
         let mut keyframes = animation.unpaced(definition, subject, (start, end), &stops);
         pause().await;
         // Samples are evenly spaced already.
-        let is_live = sampler.is_none()
-            && (mode == PaceMode::Live || (mode == PaceMode::Elastic && subject.options.is_live && !is_lesson));
-        if is_live {
+        let is_open_ended = subject.changes.leave_end_open();
+        let has_ticks =
+            sampler.is_none() && (mode == PaceMode::Live || (mode == PaceMode::Elastic && is_open_ended && !is_lesson));
+        if has_ticks {
             keyframes = pacing::with_ticks(keyframes, start.time, definition.has_clock);
         } else if definition.has_clock {
             keyframes = pacing::with_waits(keyframes, start.time, wait_shown_max);
         } else if !is_lesson {
             pacing::linger_on_last_command(&mut keyframes, |(side, cue)| animation.sides[side].is_command(cue.event));
         }
-        animation.pace(keyframes, start, is_live.then_some(here));
+        animation.pace(keyframes, start, has_ticks.then_some(here));
 
         // The time bar of a live run also shows a timer that expires after its end.
-        if subject.options.is_live && is_live && !animation.is_cut && animation.sides.len() == 1 {
+        if is_open_ended && has_ticks && !animation.is_cut && animation.sides.len() == 1 {
             animation.deadline = animation.deadline_after(end, view, subject);
             pause().await;
         }
@@ -185,6 +189,8 @@ impl Animation {
         };
         self.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
         self.keyframes.extend(paced);
+        self.keeps_real_time = playhead.is_some() || self.mode == PaceMode::Even;
+        pacing::add_spotlights(&mut self.keyframes, playhead.is_some());
 
         let arrive = |sum: &mut u64, keyframe: &Keyframe| {
             *sum += keyframe.micros;

@@ -4,7 +4,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use engine::{Duration, Time};
-use picture::{ARRIVAL, Action, Control, Picture, Tone, Tween, carry_controls, ease, without_easing};
+use picture::{
+    ARRIVAL, Action, Control, Picture, REST_MILLIS, Staging, Tone, Tween, carry_controls, ease, without_easing,
+};
 use views::Milestone;
 
 use crate::animation::{Animation, DrawOptions};
@@ -12,12 +14,14 @@ use crate::annotations::Annotations;
 use crate::drawings::{Drawings, Still};
 use crate::headline;
 use crate::key_moment::KeyMoment;
-use crate::pacing::PaceMode;
+use crate::pacing::{Keyframe, PaceMode};
 use crate::position::Position;
 use crate::scale::Scale;
 
-/// The share of a keyframe's time that things move; then they rest.
-const MOTION_SHARE: f32 = 0.88;
+/// Things rest at the end of a keyframe's time, but for no more than this share of it.
+const REST_SHARE_MAX: f32 = 0.16;
+/// What is left of a motion in which nothing travels or counts down, in microseconds. Its effects fade in then.
+const FADING: u64 = 400_000;
 /// A press skips at most this much of a wait, to let the things that travel during that wait land.
 const SKIPPED_WAIT_MAX: Duration = Duration::from_millis(600);
 /// Dots on a time bar. Beyond this, problems and other key moments are each thinned out evenly.
@@ -39,6 +43,8 @@ pub struct Cursor {
     annotated: Drawings,
     /// That of the latest frame between two keyframes.
     tween: Option<Tween>,
+    /// Playback skips the present motion up to here, once its pictures have shown that nothing happens before.
+    idle_until: u64,
 }
 
 impl Cursor {
@@ -53,6 +59,7 @@ impl Cursor {
             drawn: Rc::default(),
             annotated: Drawings::default(),
             tween: None,
+            idle_until: 0,
         }
     }
 
@@ -74,6 +81,7 @@ impl Cursor {
         self.from = (here, None);
         self.next = self.animation.next_after(here);
         self.elapsed = 0;
+        self.idle_until = 0;
     }
 
     pub fn go_to_keyframe(&mut self, index: usize) {
@@ -81,6 +89,7 @@ impl Cursor {
         self.from = (keyframe.position, keyframe.cue);
         self.next = index + 1;
         self.elapsed = 0;
+        self.idle_until = 0;
     }
 
     /// The index of the last key moment up to a position, or without one that of the last keyframe.
@@ -107,7 +116,7 @@ impl Cursor {
 
     /// [`Cursor::advance`] during playback.
     pub fn play(&mut self, micros: u64, last: usize) {
-        self.advance(micros, last);
+        self.advance(micros + self.idle_until.saturating_sub(self.elapsed), last);
         self.played = self.played.max(self.animation.arrivals[self.reached()] + self.elapsed);
     }
 
@@ -135,7 +144,11 @@ impl Cursor {
     fn share(&self) -> f32 {
         let Some(next) = self.animation.keyframes.get(self.next) else { return 0.0 };
         let share = self.elapsed as f32 / next.micros as f32;
-        if next.is_tick { without_easing(share) } else { (share / MOTION_SHARE).min(1.0) }
+        if next.is_tick {
+            without_easing(share)
+        } else {
+            (self.elapsed as f32 / 1_000.0 / moving_millis(next)).min(1.0)
+        }
     }
 
     /// Completes the present motion if its effect is on screen already.
@@ -161,7 +174,7 @@ impl Cursor {
             later.id == pressed.id && later.label == pressed.label && is_enabled
         };
         let stays_offered = pressed.is_none_or(|pressed| to.controls.iter().any(|later| is_same(pressed, later)));
-        let tween = Tween::new(from, to);
+        let tween = self.motion(from, to);
         (stays_offered && tween.has_travel()).then(|| (tween, self.share()))
     }
 
@@ -279,6 +292,32 @@ impl Cursor {
         }
     }
 
+    /// The motion to the next keyframe. At a constant speed, nothing has time of its own.
+    fn motion(&self, from: Rc<Picture>, to: Rc<Picture>) -> Tween {
+        let next = &self.animation.keyframes[self.next];
+        if next.is_tick || self.animation.mode == PaceMode::Even {
+            return Tween::new(from, to);
+        }
+        Tween::staged(from, to, Staging { millis: moving_millis(next), dims_the_rest: next.dims_the_rest })
+    }
+
+    /// The time at the start of a motion in which nothing is to be seen.
+    fn idle_time(&self, tween: &Tween, from: &Picture) -> u64 {
+        let next = &self.animation.keyframes[self.next];
+
+        // A key moment is also announced, and the picture at a stop may have to be read.
+        let is_only_seen = next.key_moment.is_none() && (next.is_wait || !next.is_stop);
+        if self.animation.keeps_real_time || !is_only_seen {
+            0
+        } else if tween.is_still() {
+            next.micros
+        } else if only_fades(tween, from) {
+            next.micros.saturating_sub(FADING)
+        } else {
+            0
+        }
+    }
+
     /// The picture at the playhead. With reduced motion it is always a resting one.
     pub fn picture(&mut self, options: DrawOptions<'_>, is_motion_reduced: bool) -> Rc<Picture> {
         let share = if is_motion_reduced { self.share().round() } else { self.share() };
@@ -290,7 +329,14 @@ impl Cursor {
         let from = self.last_still(options);
         let to = self.still(next, options);
         self.tween.take_if(|tween| !tween.is_between(&from, &to));
-        let mut frame = self.tween.get_or_insert_with(|| Tween::new(Rc::clone(&from), Rc::clone(&to))).at(share);
+        let known = self.tween.take();
+        let is_new = known.is_none();
+        let tween = known.unwrap_or_else(|| self.motion(Rc::clone(&from), Rc::clone(&to)));
+        if is_new {
+            self.idle_until = self.idle_time(&tween, &from);
+        }
+        let mut frame = tween.at(share);
+        self.tween = Some(tween);
         // A button must not offer what only the next state allows.
         frame.controls = if share < ARRIVAL {
             carry_controls(&from, &to, &frame.items, ease(share))
@@ -301,4 +347,18 @@ impl Cursor {
         headline::copy(&from, &mut frame);
         Rc::new(frame)
     }
+}
+
+/// Whether nothing travels, grows or counts, so that the picture is still the same halfway through a motion.
+fn only_fades(tween: &Tween, from: &Picture) -> bool {
+    let mut halfway = tween.at(0.5);
+    headline::copy(from, &mut halfway);
+    let earlier = ordering::map(from.items.iter().map(|item| (item.id.as_str(), item)));
+    halfway.items.iter().all(|item| earlier.get(item.id.as_str()).is_some_and(|old| old.looks_like(item)))
+}
+
+/// For how long things move on the way to a keyframe.
+fn moving_millis(keyframe: &Keyframe) -> f32 {
+    let millis = keyframe.micros as f32 / 1_000.0;
+    millis - (millis * REST_SHARE_MAX).min(REST_MILLIS as f32)
 }

@@ -13,6 +13,9 @@ pub const STEP: (u64, u64) = (Duration::from_secs(1).0, 7_800_000);
 pub const FREE_SECOND: (u64, u64) = (0, Duration::from_secs(4).0);
 /// Keyframes are dropped until each lasts this long on average.
 const KEYFRAME_MIN: u64 = 200_000;
+const TRIP: u64 = Beat::TRIP as u64 * 1_000;
+/// In a step with more trips than this, only key moments dim the rest of the picture.
+const SPOTLIGHTS_MAX: usize = 6;
 /// The motion into a resting picture that no beat leads to.
 const SETTLE: u64 = 200_000;
 /// The same after a command that nothing else follows, which leaves time to read its confirmation.
@@ -58,11 +61,26 @@ pub struct Keyframe {
     pub is_stop: bool,
     /// Only time has passed since the keyframe before, so things move at a constant speed.
     pub is_tick: bool,
+    /// It ends a wait, in a view that has a clock.
+    pub is_wait: bool,
+    /// Something travels on the way to it.
+    pub has_trip: bool,
+    pub dims_the_rest: bool,
 }
 
 impl Keyframe {
     pub fn resting(position: Position, is_stop: bool) -> Keyframe {
-        Keyframe { position, cue: None, micros: SETTLE, key_moment: None, is_stop, is_tick: false }
+        Keyframe {
+            position,
+            cue: None,
+            micros: SETTLE,
+            key_moment: None,
+            is_stop,
+            is_tick: false,
+            is_wait: false,
+            has_trip: false,
+            dims_the_rest: false,
+        }
     }
 }
 
@@ -86,6 +104,7 @@ pub fn merge(sides: Vec<Vec<(Moment, Beat)>>) -> Vec<Keyframe> {
                 if let Some((_, beat)) = beats.get(nth) {
                     keyframe.cue = keyframe.cue.or(Some((side, beat.cue)));
                     keyframe.micros = keyframe.micros.max(u64::from(beat.millis) * 1_000);
+                    keyframe.has_trip |= beat.millis >= Beat::TRIP;
                     keyframe.key_moment = keyframe.key_moment.or_else(|| beat.key_moment.clone());
                 }
             }
@@ -128,10 +147,12 @@ pub fn with_waits(keyframes: Vec<Keyframe>, start: Time, shown_max: u64) -> Vec<
         let wait = (250_000 + gap / 3).min(shown_max);
         match keyframe.cue {
             _ if gap < WAIT_MIN => {}
-            None => keyframe.micros = wait,
-            Some(_) => {
-                paced.push(Keyframe { micros: wait, ..Keyframe::resting(Position::after(Time(time.0 - 1)), false) })
-            }
+            None => keyframe = Keyframe { micros: wait, is_wait: true, ..keyframe },
+            Some(_) => paced.push(Keyframe {
+                micros: wait,
+                is_wait: true,
+                ..Keyframe::resting(Position::after(Time(time.0 - 1)), false)
+            }),
         }
         paced.push(keyframe);
         before = time;
@@ -174,22 +195,63 @@ pub fn with_ticks(keyframes: Vec<Keyframe>, start: Time, has_clock: bool) -> Vec
 }
 
 /// Stretches or compresses keyframes into a range of display time. The last one and every stop are kept.
+///
+/// A trip keeps its time. If there are too many for that, neighbors become one keyframe and travel together.
 pub fn fit(keyframes: &[Keyframe], (least, most): (u64, u64)) -> Vec<Keyframe> {
-    let total: u64 = keyframes.iter().map(|keyframe| keyframe.micros).sum();
-    let stride = keyframes.len().div_ceil((most / KEYFRAME_MIN) as usize).max(1);
-    let mut kept = Vec::new();
-    let mut micros = 0;
-    let mut key_moment = None;
-    for (index, keyframe) in keyframes.iter().enumerate() {
-        micros += keyframe.micros;
-        key_moment = keyframe.key_moment.clone().or(key_moment);
-        if keyframe.is_stop || (keyframes.len() - 1 - index).is_multiple_of(stride) {
-            let share = u128::from(std::mem::take(&mut micros)) * u128::from(total.clamp(least, most));
-            let micros = share.div_ceil(u128::from(total.max(1))) as u64;
-            kept.push(Keyframe { micros: micros.max(1), key_moment: key_moment.take(), ..keyframe.clone() });
-        }
+    // Keep as many keyframes as there is time for. Key moments keep their own pictures unless even they are too many.
+    let fitting = |keeps_key_moments: bool| {
+        let counts = 1..=keyframes.len().min((most / KEYFRAME_MIN) as usize);
+        let strides = counts.rev().map(|count| keyframes.len().div_ceil(count));
+        let mut groupings = strides.map(|stride| grouped(keyframes, stride, keeps_key_moments));
+        groupings.find(|groups| groups.iter().map(|group| shortest(group)).sum::<u64>() <= most)
+    };
+    let groups = fitting(true).or_else(|| fitting(false)).unwrap_or_else(|| grouped(keyframes, keyframes.len(), false));
+
+    // Only the time above each group's shortest is compressed.
+    let total = length(keyframes);
+    let fitted = total.clamp(least, most);
+    let fixed: u64 = groups.iter().map(|group| shortest(group)).sum();
+    let scaled = |micros: u64, to: u64, from: u64| (u128::from(micros) * u128::from(to)).div_ceil(from.max(1).into());
+    let merge = |group: &[Keyframe]| {
+        let micros = if fitted >= total {
+            scaled(length(group), fitted, total) as u64
+        } else {
+            let flexible = length(group) - shortest(group);
+            shortest(group) + scaled(flexible, fitted.saturating_sub(fixed), total - fixed) as u64
+        };
+        let key_moment = group.iter().rev().find_map(|keyframe| keyframe.key_moment.clone());
+        let has_trip = group.iter().any(|keyframe| keyframe.has_trip);
+        let is_wait = group.iter().all(|keyframe| keyframe.is_wait);
+        Keyframe { micros: micros.max(1), key_moment, is_wait, has_trip, ..group[group.len() - 1].clone() }
+    };
+    groups.into_iter().map(merge).collect()
+}
+
+fn length(keyframes: &[Keyframe]) -> u64 {
+    keyframes.iter().map(|keyframe| keyframe.micros).sum()
+}
+
+/// Groups of `stride` keyframes, counted from the last one. A stop ends its group, and so may a key moment.
+fn grouped(keyframes: &[Keyframe], stride: usize, keeps_key_moments: bool) -> Vec<&[Keyframe]> {
+    let ends_group =
+        move |keyframe: &Keyframe| keyframe.is_stop || (keeps_key_moments && keyframe.key_moment.is_some());
+    let chunks = keyframes.rchunks(stride.max(1)).rev();
+    chunks.flat_map(|chunk| chunk.split_inclusive(ends_group)).collect()
+}
+
+/// The least time for keyframes that are shown as one. Of several trips, one may be the effect of another.
+fn shortest(group: &[Keyframe]) -> u64 {
+    let trips = group.iter().filter(|keyframe| keyframe.has_trip).take(2).count() as u64;
+    (trips * TRIP).max(KEYFRAME_MIN).min(length(group))
+}
+
+/// Dims the rest of the picture at each key moment, and at every trip of a step that has only a few. With more of them,
+/// or in a run without an end, it would flicker.
+pub fn add_spotlights(keyframes: &mut [Keyframe], is_endless: bool) {
+    for step in keyframes.split_inclusive_mut(|keyframe| keyframe.is_stop) {
+        let is_sparse = !is_endless && step.iter().filter(|keyframe| keyframe.has_trip).count() <= SPOTLIGHTS_MAX;
+        step.iter_mut().for_each(|keyframe| keyframe.dims_the_rest = is_sparse || keyframe.key_moment.is_some());
     }
-    kept
 }
 
 /// For even pacing: the stops and key moments, with a keyframe at regular times between them. Each takes as long on
@@ -223,6 +285,21 @@ pub fn in_one_second(one: &Keyframe, other: &Keyframe) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_trip_keeps_its_time_however_many_there_are() {
+        for count in [1, 8, 12, 40, 5_000] {
+            let keyframe = |time: u64| Keyframe {
+                micros: if time.is_multiple_of(3) { 900_000 } else { 400_000 },
+                has_trip: time.is_multiple_of(3),
+                ..Keyframe::resting(Position::after(Time(time)), false)
+            };
+            let fitted = fit(&Vec::from_iter((0..3 * count).map(keyframe)), STEP);
+            assert!(length(&fitted) <= Duration::from_secs(8).0, "{count}");
+            assert!(fitted.iter().any(|keyframe| keyframe.has_trip), "{count}");
+            assert!(fitted.iter().all(|keyframe| !keyframe.has_trip || keyframe.micros >= TRIP), "{count}");
+        }
+    }
 
     #[test]
     fn a_step_plays_for_one_to_eight_seconds_and_ends_where_it_should() {

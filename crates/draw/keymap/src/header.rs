@@ -221,7 +221,7 @@ fn add_dot_note(picture: &mut Picture, area: Area) {
         tr!("One record").to_owned(),
     ];
     let fits = |wording: &&String| font::width(wording, 12.0, Face::Sans) + DOT_NOTE_GAP <= area.width;
-    let Some(wording) = wordings.iter().find(fits) else { return };
+    let Some(wording) = wordings[1..].iter().find(fits) else { return };
     let end = area.at(1.0, 0.5);
     let words = text(end.offset(-DOT_NOTE_GAP, 0.0), wording).size(12.0).dim().end();
     let dot = Part::circle(end.offset(-4.0, 0.0), 4.0).fill(Tone::Dim);

@@ -80,6 +80,8 @@ pub struct Motion {
     pub is_anchored: bool,
     /// It is seen only on its way here, like a copy that a consumer takes in.
     pub is_absorbed: bool,
+    /// It dims with its children while something travels that does not concern it.
+    pub recedes: bool,
 }
 
 impl Item {
@@ -249,6 +251,13 @@ impl Item {
     pub fn absorbed(mut self) -> Item {
         self.motion.is_absorbed = true;
         self.opacity(0.0)
+    }
+
+    /// See [`Motion::recedes`].
+    #[must_use]
+    pub fn receding(mut self) -> Item {
+        self.motion.recedes = true;
+        self
     }
 
     /// See [`Motion::counts`].

@@ -49,4 +49,4 @@ pub use segment::Segment;
 pub use severity::Severity;
 pub use svg::{fallback_fonts, svg};
 pub use text_style::Font;
-pub use tween::{ARRIVAL, Tween, carry_controls, ease, tween, without_easing};
+pub use tween::{ARRIVAL, REST_MILLIS, Staging, TRAVEL_MILLIS, Tween, carry_controls, ease, tween, without_easing};

@@ -3,7 +3,10 @@
 mod controls;
 mod morph;
 mod schedule;
+mod spotlight;
+mod turns;
 
+use std::f32::consts::PI;
 use std::rc::Rc;
 
 use crate::geometry::{Point, along, mix};
@@ -11,6 +14,8 @@ use crate::item::Item;
 use crate::picture::Picture;
 pub use controls::carry_controls;
 use schedule::Schedule;
+use turns::Timing;
+pub use turns::{REST_MILLIS, TRAVEL_MILLIS};
 
 /// Effects show from this share of the motion on, when what causes them has almost arrived.
 pub const ARRIVAL: f32 = 0.8;
@@ -18,6 +23,8 @@ pub const ARRIVAL: f32 = 0.8;
 const FADE: f32 = 0.2;
 /// An item that moves less than this stays in its place.
 const STILL: f32 = 0.25;
+/// The height of a hop over a row of avatars and tags.
+const HOP: f32 = 32.0;
 
 /// Starts and ends gently.
 pub fn ease(share: f32) -> f32 {
@@ -51,26 +58,80 @@ enum Change {
     Travels(Rc<Item>, Rc<Item>),
     Enters(Rc<Item>),
     Leaves(Rc<Item>),
+    /// It stays, and has the second look while other things move.
+    Dims(Rc<Item>, Rc<Item>),
+}
+
+impl Change {
+    /// Its item, in the second picture if that has it.
+    fn item(&self) -> &Item {
+        match self {
+            Change::Stays(item) | Change::Enters(item) | Change::Leaves(item) => item,
+            Change::Travels(_, item) | Change::Dims(item, _) => item,
+        }
+    }
+
+    /// Its item, if that is new or different in the second picture.
+    fn coming(&self) -> Option<&Item> {
+        matches!(self, Change::Travels(..) | Change::Enters(_)).then(|| self.item())
+    }
+
+    /// Whether a floating item goes to a new parent. Other items only shift with their surroundings.
+    fn is_delivery(&self) -> bool {
+        match self {
+            Change::Enters(item) => item.floats && item.motion.from.is_some() && !item.is_moving,
+            Change::Travels(old, new) => new.floats && old.parent != new.parent && has_moved(old, new),
+            _ => false,
+        }
+    }
+}
+
+/// How playback presents a motion.
+#[derive(Clone, Copy, Debug)]
+pub struct Staging {
+    /// How long things move at normal speed.
+    pub millis: f32,
+    /// Whether the lanes without a part in it dim.
+    pub dims_the_rest: bool,
 }
 
 impl Tween {
-    /// Pairs the items by id.
+    /// Pairs the items by id. Everything that can move together does.
     pub fn new(from: Rc<Picture>, to: Rc<Picture>) -> Tween {
+        let changes = Tween::pair(&from, &to);
+        let schedule = Schedule::new(&changes, Timing::default());
+        Tween { from, to, changes, schedule }
+    }
+
+    /// The same for a motion whose length is known, so that each trip gets its time.
+    pub fn staged(from: Rc<Picture>, to: Rc<Picture>, staging: Staging) -> Tween {
+        let timing = Timing::within(staging.millis);
+        let mut changes = Tween::pair(&from, &to);
+        turns::keep_sample(&mut changes, timing);
+        let schedule = Schedule::new(&changes, timing);
+        if staging.dims_the_rest {
+            spotlight::dim_the_rest(&mut changes);
+        }
+        Tween { from, to, changes, schedule }
+    }
+
+    fn pair(from: &Picture, to: &Picture) -> Vec<Change> {
         // Find the earlier version of each item in the second picture.
         let places = ordering::map(to.items.iter().enumerate().map(|(place, item)| (&*item.id, place)));
         let mut before: Vec<Option<&Rc<Item>>> = vec![None; to.items.len()];
         // Items that leave keep their place in the painting order: after the item that they followed.
         let mut leaving: Vec<Vec<&Rc<Item>>> = vec![Vec::new(); to.items.len() + 1];
+        let first_floating = to.items.partition_point(|item| !item.floats);
         let mut last = 0;
         for item in &from.items {
             match places.get(&*item.id) {
                 Some(&place) => {
                     before[place] = Some(item);
-                    if !item.floats {
-                        last = place + 1;
-                    }
+                    last = place + 1;
                 }
-                None => leaving[if item.floats { to.items.len() } else { last }].push(item),
+                None => {
+                    leaving[if item.floats { last.max(first_floating) } else { last.min(first_floating) }].push(item)
+                }
             }
         }
 
@@ -89,8 +150,12 @@ impl Tween {
             }
         }
         wait_for_room(&mut changes);
-        let schedule = Schedule::new(&changes);
-        Tween { from, to, changes, schedule }
+        changes
+    }
+
+    /// Whether the two pictures look alike.
+    pub fn is_still(&self) -> bool {
+        self.changes.iter().all(|change| matches!(change, Change::Stays(_)))
     }
 
     /// The second picture.
@@ -101,7 +166,7 @@ impl Tween {
     /// Whether any item changes its place.
     pub fn has_travel(&self) -> bool {
         self.changes.iter().any(|change| match change {
-            Change::Stays(_) => false,
+            Change::Stays(_) | Change::Dims(..) => false,
             Change::Travels(old, new) => has_moved(old, new),
             Change::Enters(item) => item.motion.from.is_some(),
             Change::Leaves(item) => !item.motion.exit.is_empty(),
@@ -125,10 +190,11 @@ impl Tween {
         let _language = to.language.enter();
 
         let mut items = Vec::with_capacity(changes.len());
-        items.extend(changes.iter().filter_map(|change| match change {
+        items.extend(changes.iter().enumerate().filter_map(|(place, change)| match change {
             Change::Stays(item) => Some(Rc::clone(item)),
-            Change::Travels(old, new) => Some(travel(old, new, schedule, share)),
-            Change::Enters(item) => enter(item, schedule.share_of(item, share)),
+            Change::Travels(old, new) => Some(travel(old, new, schedule, schedule.share_of(place, share))),
+            Change::Enters(item) => enter(item, schedule.share_of(place, share)),
+            Change::Dims(item, dimmed) => Some(spotlight::at(item, dimmed, share)),
             Change::Leaves(item) => leave(item, share, schedule.end_of(item)),
         }));
 
@@ -227,8 +293,14 @@ fn has_arrived(old: &Item, new: &Item) -> bool {
 }
 
 fn travel(old: &Rc<Item>, new: &Rc<Item>, schedule: &Schedule, share: f32) -> Rc<Item> {
+    // A record that has waited in a pile takes its own form and its full size as it sets out, and so does a tag.
+    let is_handed_over = new.floats && new.parent.is_some() && old.parent != new.parent && has_moved(old, new);
+    let keeps_size = old.body().zip(new.body()).is_some_and(|(old, new)| (old.width - new.width).abs() < STILL);
+    if is_handed_over && share > 0.0 && !has_arrived(old, new) && (keeps_size || new.record.is_some()) {
+        return placed(Item::clone(new), way(old, new, ease(share)));
+    }
+
     // A cause shows its new content at once. Any other item keeps its old content until it has almost arrived.
-    let share = schedule.share_of(new, share);
     let is_new = schedule.changes_at_once(new) || share >= ARRIVAL;
     let eased = ease(share);
     let (shown, other, weight) = if is_new { (new, old, 1.0 - eased) } else { (old, new, eased) };
@@ -243,13 +315,26 @@ fn travel(old: &Rc<Item>, new: &Rc<Item>, schedule: &Schedule, share: f32) -> Rc
         return Rc::new(item);
     }
 
+    placed(item, way(old, new, eased))
+}
+
+/// Where an item is after a share of the way from its old place to its new one.
+fn way(old: &Item, new: &Item, share: f32) -> Point {
     // An item that was caught on its route, or has taken it before, must not go back to the route's beginning.
     let ends = [old.position(), new.position()];
     if old.is_moving || new.is_moving || has_arrived(old, new) {
-        return placed(item, along(&ends, eased));
+        return along(&ends, share);
     }
     let route = [&ends[..1], &new.motion.via, &ends[1..]].concat();
-    placed(item, along(&route, eased))
+    let at = along(&route, share);
+
+    // Between two parents in one row, it hops over whatever stands there.
+    let is_level = new.motion.via.is_empty() && (ends[0].y - ends[1].y).abs() < 1.0;
+    if !(new.floats && is_level && old.parent != new.parent) {
+        return at;
+    }
+    let height = HOP.min(ends[0].distance(ends[1]) / 3.0);
+    at.offset(0.0, -height * (share * PI).sin())
 }
 
 #[cfg(test)]

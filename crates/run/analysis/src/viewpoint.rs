@@ -36,8 +36,8 @@ pub struct Viewpoint<'a> {
     pub hides_future: bool,
     /// Whether the user can give commands, which the line below the headline then confirms.
     pub takes_commands: bool,
-    /// Whether the user builds the run while it plays.
-    pub is_live: bool,
+    /// Whether the run has no fixed end, because the user writes it while it plays.
+    pub is_open_ended: bool,
     /// Whether the topics and clients that commands have added count as declared.
     pub declares_added: bool,
     /// The open board, with each tile that the learner has moved and the id of its bin.

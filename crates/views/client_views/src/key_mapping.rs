@@ -58,7 +58,7 @@ pub fn of(scene: &Scene<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Key
         mapping: source.mapping,
         baseline: baseline(scene, source, sources),
         producer: Some(source.producer(&scene.viewpoint)),
-        explains_records: scene.viewpoint.is_live,
+        explains_records: scene.viewpoint.is_open_ended,
         ..KeyMap::default()
     }
 }
@@ -113,7 +113,7 @@ fn baseline(scene: &Scene<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> O
 
     // In the playground, the user has restarted the producer, and wants to see where its keys go from now on.
     let replaced = source.replaced.map(|(_, client)| Mapping { client, ..source.mapping });
-    if scene.viewpoint.is_live && replaced.is_some() {
+    if scene.viewpoint.is_open_ended && replaced.is_some() {
         return replaced.map(Baseline::Earlier);
     }
 

@@ -30,7 +30,7 @@ pub const DEFINITION: Definition =
 
 /// How long keys take to slide, and a record to reach its partition.
 const SLIDE_MILLIS: u32 = 1_000;
-const RECORD_MILLIS: u32 = 350;
+const RECORD_MILLIS: u32 = Beat::TRIP;
 /// Records take display time only while they add a dot to one of the first keys.
 const RECORDS_PER_PLACE_MAX: u32 = 3;
 const PLACES_MAX: usize = 48;
@@ -65,7 +65,7 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 }
                 Command::SetWorkload { .. } | Command::ResumeWorkload { .. } => {
                     // The same keys again change nothing by themselves, so the first record joins this beat.
-                    beats.push(Beat::at(event, RECORD_MILLIS));
+                    beats.push(Beat::at(event, Beat::CHANGE));
                     last_record = Some((beats.len(), event.moment.time.0));
                 }
                 _ => {}
@@ -179,19 +179,19 @@ fn count_setting(input: &Input<'_>, source: &Source<'_>) -> Option<String> {
 
 fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> KeyMap {
     let run = input.run();
-    let is_live = input.subject.options.is_live;
     let keys_setting = live::setting(input, "keys", &ItemId::producer(source.name));
     let mut map = key_mapping::of(&input.scene(), source, sources);
     map.keys.iter_mut().for_each(|key| key.style = run.keys.of(Some(&key.text)));
     let mut producer = source.producer(&input.subject.viewpoint());
-    if is_live {
-        producer.client_setting = live::name("client", &ItemId::producer(source.name));
+    let live_client = live::offered(input, "client", &ItemId::producer(source.name));
+    if let Some(setting) = &live_client {
+        producer.client_setting.clone_from(setting);
     }
     // A switch also reaches a producer that the user has restarted.
     let is_declared = source.is_declared
         || (input.subject.declares_added && run.scenario.producers.iter().any(|spec| spec.name == source.name));
-    // In the playground, the controls restart the producer, so it must be running.
-    let is_changeable = if is_live { live::current(input, &producer.client_setting).is_some() } else { is_declared };
+    // A live setting restarts the producer, so it must be running.
+    let is_changeable = live_client.map_or(is_declared, |setting| live::current(input, &setting).is_some());
     let controls = Controls {
         client: is_changeable && input.subject.may_adjust(&producer.client_setting),
         partitions: count_setting(input, source).is_some()

@@ -161,7 +161,7 @@ fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
     }
 
     // A record that is about to be fetched is no lag, and a new owner reports position 0 at first.
-    let is_settled = model.input.cue.is_none() || !model.input.subject.options.is_live;
+    let is_settled = model.input.cue.is_none();
     let is_assigned = model.is_assigning() && consumer.positions.iter().any(|at| at.position == 0);
     let behind =
         if is_share(consumer) || is_assigned { 0 } else { model.lag(consumer) + backlog::unprocessed(model, consumer) };

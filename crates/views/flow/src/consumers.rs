@@ -2,6 +2,7 @@
 
 use analysis::spans::{Kind, Span};
 use audit::Harm;
+use engine::EventKind;
 use engine::NodeId;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, Fate, ReadRecord};
 use messages::tr;
@@ -203,10 +204,11 @@ fn connect(model: &Model<'_>, tenures: &Tenures<'_>, place: usize, client: &mut 
     let Some(now) = consumer.now.filter(|now| !model.is_gone(now) && !model.has_lost_partitions(now)) else { return };
     let is_stopped = now.process != ClientProcess::Running || now.is_paused || actions::has_ended(now);
     let looks_active = !is_stopped || model.conceals(ItemId::consumer(consumer.name)) || model.run.is_resting(now);
+    let has_arrived = model.cued().is_some_and(|event| matches!(event.kind, EventKind::RecordPartitioned { .. }));
     let look = |topic: usize, log: &Log<'_>| {
-        let mut arriving = client.copies.iter().rev().filter(|copy| copy.traveling.is_some());
+        let mut arriving = client.copies.iter().rev().filter(|copy| copy.traveling.is_some() && !has_arrived);
         match arriving.find(|copy| copy.source.0 == (topic, log.number)) {
-            _ if !looks_active || backlog::has_paused(now, log) => Look::Unused,
+            _ if !looks_active || log.is_offline() || backlog::has_paused(now, log) => Look::Unused,
             Some(copy) => Look::Carrying(copy.record.style.tone),
             None if tenures.is_new(consumer.reader, log) => Look::Accented,
             None => Look::Resting,

@@ -54,9 +54,9 @@ fn wire(model: &Model<'_>, client: &NodeId, log: Option<&Log<'_>>, usual: Look) 
     } else {
         (usual, None)
     };
-    if !model.input.subject.options.opens_cards {
+    let Some(card) = model.input.subject.changes.card(&id) else {
         return Wire { item: Item::new(format!("wire:{partition}:{name}")), look };
-    }
+    };
 
     // The label names both ends and the fault for screen readers.
     let client = model.input.subject.label(&name);
@@ -65,5 +65,5 @@ fn wire(model: &Model<'_>, client: &NodeId, log: Option<&Log<'_>>, usual: Look) 
         None => tr!("Link between {client} and the brokers"),
     };
     label.extend(state.map(|state| tr!(", {detail}", detail = state)));
-    Wire { item: Item::new(id).label(label).selectable(), look }
+    Wire { item: Item::new(id).label(label).on_click(card), look }
 }

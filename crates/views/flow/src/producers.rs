@@ -116,7 +116,7 @@ pub fn add_traffic(
         let lanes =
             topics[place].lanes.iter().filter(|lane| lane.exists && known.is_none_or(|count| lane.key.1 < *count));
         let with_look = |log: Log<'_>| match route {
-            _ if has_ended(now) => Look::Unused,
+            _ if has_ended(now) || log.is_offline() => Look::Unused,
             Some((topic, number, tone)) if (topic, number) == (log.topic, log.number) => Look::Carrying(tone),
             _ => carried(model, producer.name, &log).map_or(Look::Resting, Look::Carrying),
         };
@@ -164,7 +164,7 @@ fn is_idle_copier(model: &Model<'_>, producer: &str) -> bool {
     copies.any(|copy| copy.producer == producer)
 }
 
-/// One tile for all records that a producer holds. It shows a single record, or else their number.
+/// The pile of records that a producer holds, with the newest on top.
 fn sending(model: &Model<'_>, producer: &str, ids: &mut RecordIds) -> Option<Sending> {
     let bundles = model.bundles.iter().filter(|bundle| bundle.producer == producer);
     let count = Some(bundles.clone().map(|bundle| bundle.count).sum::<u64>()).filter(|count| *count > 0)?;
@@ -179,8 +179,12 @@ fn sending(model: &Model<'_>, producer: &str, ids: &mut RecordIds) -> Option<Sen
     if single.is_some_and(|it| it.timestamp == model.input.now) && !model.may_command() && model.input.cue.is_none() {
         return None;
     }
-    let counted = Record { key: vec![format!("× {count}"), count.to_string()], ..Record::new("", KeyStyle::KEYLESS) };
-    let record = single.map_or(counted, |record| records::tile(model, record));
+    let mut record = waiting.first().map_or(Record::new("", KeyStyle::KEYLESS), |it| records::tile(model, it));
+    if count > 1 {
+        let named = record.key.first().filter(|key| !key.is_empty()).map(|key| format!("{key} +{}", count - 1));
+        let key = named.into_iter().chain([format!("× {count}"), count.to_string()]).collect();
+        record = Record { key, ..Record::new("", record.style) };
+    }
     let mut items = Vec::from_iter(waiting.iter().map(|record| Item::new(ids.claim(record))));
     if items.is_empty() {
         items.push(Item::new(format!("bundle:{producer}")));

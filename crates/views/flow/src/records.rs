@@ -77,7 +77,7 @@ pub fn tiles(model: &Model<'_>, topics: &[world::Topic]) -> Tiles {
         },
         needs_keys: model.layers.values || model.followed.is_some() || has_states || model.moved.has_any(),
         needs_values: lettering.value > 0.0 && (model.layers.values || has_states || model.moved.has_any()),
-        is_open_ended: model.input.subject.options.is_live,
+        is_open_ended: model.input.subject.changes.leave_end_open(),
         scale: None,
         bookmarks: model.topics.iter().map(bookmarks_in).max().unwrap_or(0),
         bracket_rows,

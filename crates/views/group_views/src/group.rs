@@ -59,7 +59,8 @@ use body::Body;
 pub(crate) use members::draw_strip;
 pub(crate) use model::Model;
 
-const PACE: Pace = Pace { handover: 1_000, other: 450, turn: None, is_key: |kind| kind != Kind::Other };
+const PACE: Pace =
+    Pace { handover: 1_200, change: Beat::CHANGE, other: 450, turn: None, is_key: |kind| kind != Kind::Other };
 
 pub(crate) const HEARTBEATS: &str = "heartbeats";
 const EPOCHS: &str = "epochs";
@@ -91,7 +92,7 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     // Without epochs and states, little changes between handovers, so the clock hardly stops.
     let has_details = trace.subject.shows(STATES) || trace.subject.shows(EPOCHS);
     let pace = if has_details { PACE } else { Pace { other: 100, ..PACE } };
-    let pace = Pace { turn: is_named(trace.subject, TURNS).then_some(600), ..pace };
+    let pace = Pace { turn: is_named(trace.subject, TURNS).then_some(Beat::TRIP), ..pace };
     if ownership::aspect(trace.subject) == Aspect::Coordinator {
         lookup::beats(trace)
     } else {

@@ -35,7 +35,7 @@ use crate::ownership::{
 use layout::Layout;
 use side::Side;
 
-const PACE: Pace = Pace { handover: 120, other: 40, turn: None, is_key: Kind::is_pinned };
+const PACE: Pace = Pace { handover: 120, change: 80, other: 40, turn: None, is_key: Kind::is_pinned };
 
 const COUNTS: &str = "counts";
 pub const LAYERS: &[&str] = &[FUTURE, COUNTS, HEARTBEATS];
@@ -122,10 +122,12 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
         causes.extend(bars.causes().into_iter().filter(|cause| !is_dense || cause.holder().is_some()));
     }
 
-    // Without the panel of totals, countdowns use the footer and take priority over the legend.
+    // Without the panel of totals, countdowns use the footer and take priority over the legend. The plain form needs a
+    // legend only for the one cause that its bars do not name.
     layout.panel.into_iter().for_each(|panel| totals::panel(&mut picture, &sides, panel));
     if let Some(line) = layout.footer
         && (layout.panel.is_some() || models.iter().all(|it| !waits::draw(&mut picture, it, line, "")))
+        && (input.subject.shows(COUNTS) || input.subject.shows(HEARTBEATS) || causes.contains(&Cause::Loading))
     {
         draw_legend(&mut picture, roster, &causes, line);
     }
@@ -204,7 +206,8 @@ fn draw_title(picture: &mut Picture, side: &Side<'_>, line: Area, has_countdown:
     if has_countdown && waits::draw(picture, side.model, room, &format!("{}:", side.number)) {
         rest = left;
     }
-    let mut detail = Font::BODY.left(rest, &[side.title.detail.as_str(), ""]).dim();
+    let explains = is_compared || side.model.shows(COUNTS);
+    let mut detail = Font::BODY.left(rest, &[if explains { side.title.detail.as_str() } else { "" }, ""]).dim();
     let mut label = tr!("{heading}. {detail}", heading = side.title.name, detail = side.title.detail);
     if is_compared && let Some(problem) = side.stuck_on() {
         let wordings = Vec::from_iter(problem.headline.iter().map(String::as_str).chain([""]));

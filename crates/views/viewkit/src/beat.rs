@@ -2,7 +2,7 @@
 
 use engine::{Event, EventKind, Scenario, Snapshot};
 use messages::{tr, trn};
-use picture::{ItemId, Tone};
+use picture::{ItemId, REST_MILLIS, TRAVEL_MILLIS, Tone};
 
 use crate::archive::Archive;
 use crate::input::{Cue, Subject};
@@ -75,6 +75,13 @@ pub struct Beat {
 }
 
 impl Beat {
+    /// The time for a trip and the rest after it. The player never makes a beat that is this long any shorter.
+    pub const TRIP: u32 = TRAVEL_MILLIS + REST_MILLIS + 30;
+    /// The same with time for several things to leave one after the other.
+    pub const TRIPS: u32 = 900;
+    /// The time for a change in which nothing travels.
+    pub const CHANGE: u32 = 400;
+
     /// A beat at an event.
     pub fn at(event: &Event, millis: u32) -> Beat {
         Beat { cue: Cue { event: event.index, phase: 0 }, millis, is_joined: false, key_moment: None }

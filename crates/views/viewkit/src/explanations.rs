@@ -42,7 +42,7 @@ impl Subject {
             since: options.from,
             hides_future: false,
             takes_commands: self.may_adjust("commands"),
-            is_live: options.is_live,
+            is_open_ended: self.changes.leave_end_open(),
             declares_added: self.declares_added,
             board: self.board.as_ref().map(|board| (&board.written, &board.placed[..])),
         }

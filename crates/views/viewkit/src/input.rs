@@ -16,6 +16,7 @@ use run_stats::RunStats;
 
 use crate::archive::Archive;
 use crate::board::BoardState;
+use crate::changes::Changes;
 use crate::key_styles::KeyStyles;
 use crate::leeway::Leeway;
 use crate::options::{HEADLINE, Options};
@@ -118,6 +119,7 @@ pub struct Subject {
     pub has_reset: bool,
     /// The layers that are drawn. `None` draws all of them, and an empty list the view's basic form.
     pub layers: Option<Vec<String>>,
+    pub changes: Changes,
     pub leeway: Leeway,
     pub options: Options,
     /// Those of the finding that is being played, in time order.
@@ -219,7 +221,7 @@ impl Subject {
     pub fn broker_titles(&self, id: u32) -> [String; 2] {
         match self.broker_label(id) {
             Some(label) => [format!("{label} ({id})"), label.to_owned()],
-            None => [tr!("Broker {broker}", broker = id), id.to_string()],
+            None => [tr!("Broker {broker}", broker = id), format!("B{id}")],
         }
     }
 
@@ -247,10 +249,9 @@ impl Subject {
     /// Whether the view may offer a control for this setting. In the playground, no control may start another run.
     pub fn may_adjust(&self, setting: &str) -> bool {
         let plain = plain_setting(setting);
-        let keeps_run =
-            plain != setting || ["commands", "focus", HEADLINE].contains(&plain) || plain.starts_with("sizing.");
+        let keeps_run = ["commands", "focus", HEADLINE].contains(&plain) || plain.starts_with("sizing.");
         let is_listed = self.adjustable.as_ref().is_none_or(|settings| settings.iter().any(|other| other == plain));
-        is_listed && (keeps_run || !self.options.is_live)
+        is_listed && (keeps_run || self.changes.accepts(setting))
     }
 }
 

@@ -30,7 +30,12 @@ pub fn split(setting: &str) -> Option<(&str, ItemId)> {
 
 /// Returns the setting that a control changes: the live one in the playground, and the plain one elsewhere.
 pub fn setting(input: &Input<'_>, plain: &str, target: &ItemId) -> String {
-    if input.subject.options.is_live { name(plain, target) } else { plain.to_owned() }
+    input.subject.changes.setting(plain, target)
+}
+
+/// The same, if that setting is a live one.
+pub fn offered(input: &Input<'_>, plain: &str, target: &ItemId) -> Option<String> {
+    Some(setting(input, plain, target)).filter(|setting| setting != plain)
 }
 
 /// Whether a control changes a live setting.
@@ -55,8 +60,8 @@ pub fn current(input: &Input<'_>, setting: &str) -> Option<String> {
 /// Returns the action of a partition stepper's minus button in the playground, which explains that Kafka cannot remove
 /// partitions and offers another run instead.
 pub fn remove_partition(input: &Input<'_>, topic: &str, count: u32) -> Option<Action> {
-    let setting = name("partitions", &ItemId::topic(topic));
-    (input.subject.options.is_live && count > 1).then(|| Action::Set(setting, (count - 1).to_string()))
+    let setting = offered(input, "partitions", &ItemId::topic(topic))?;
+    (count > 1).then(|| Action::Set(setting, (count - 1).to_string()))
 }
 
 /// Describes a target as it is now, in the form of a scenario, so that settings can read and change it.

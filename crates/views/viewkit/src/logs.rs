@@ -184,7 +184,7 @@ pub fn keep_name(picture: &mut Picture, name: &str, area: Area, tone: Tone) {
 /// The picture of a cluster without a topic, with an offer to create one.
 pub fn no_topic(input: &Input<'_>) -> Picture {
     let create = moves::actions::new_topic(input.run().snapshot, "orders", 3);
-    let action = if input.subject.options.opens_cards { click::add("topic") } else { click::run(&[create]) };
+    let action = input.subject.changes.addition("topic").unwrap_or_else(|| click::run(&[create]));
     let offer = input.subject.may_adjust("commands").then(|| Press::CREATE_TOPIC.entry(tr!("Create a topic"), action));
     let detail = tr!("Producers write records to a topic, and consumers read them.");
     let title =

@@ -55,12 +55,6 @@ pub struct Options {
     /// Whether the picture is one of several runs that share a Details switch. Its header then adds the switch without
     /// a place, and [`crate::side_by_side`] puts it above all runs.
     pub shares_details: bool,
-    /// Whether the page has the playground's cards and its Add menu. Selecting an item then opens a card with its
-    /// actions, and every item with actions is selectable, including network links.
-    pub opens_cards: bool,
-    /// Whether the user builds the run while it plays. It then has no fixed end, and controls change only
-    /// [live settings](crate::live).
-    pub is_live: bool,
     /// Whether a view that draws one run at a time leaves out the later runs, unless they have titles.
     pub hides_later_runs: bool,
 }

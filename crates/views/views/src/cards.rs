@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use picture::{Action, ItemId, Picture, ViewChange};
+use picture::{ItemId, Picture};
 use viewkit::Input;
 
 /// Whether the item with this id has a card of actions.
@@ -12,12 +12,12 @@ pub fn has_card(id: &str) -> bool {
 }
 
 pub fn selectable(mut picture: Picture, input: &Input<'_>) -> Picture {
-    if !input.subject.options.opens_cards {
-        return picture;
-    }
     for item in &mut picture.items {
-        if item.click.is_none() && item.label.is_some() && has_card(&item.id) {
-            Rc::make_mut(item).click = Some(Action::View(ViewChange::Select(item.id.clone())));
+        if item.click.is_none()
+            && item.label.is_some()
+            && let Some(card) = input.subject.changes.card(&item.id).filter(|_| has_card(&item.id))
+        {
+            Rc::make_mut(item).click = Some(card);
         }
     }
     picture

@@ -21,7 +21,7 @@ pub use viewkit::terms::Term;
 pub use viewkit::titles::run_titles;
 pub use viewkit::why::{MORE, Question, WHY};
 pub use viewkit::{
-    Archive, BOARD_ERROR, Baseline, Beat, BoardState, Countdown, Cue, DETAILS, Definition, Fault, Find, Input,
+    Archive, BOARD_ERROR, Baseline, Beat, BoardState, Changes, Countdown, Cue, DETAILS, Definition, Fault, Find, Input,
     KeyStyles, Milestone, Press, Run, SIZE_MIN, Sample, Scope, Subject, Symptom, Trace, as_sentence, causes, click,
     harm, header, labels, libraries, live, moved, offer_entry, path, split_keys, touched, withhold_approval,
 };

@@ -20,14 +20,14 @@ pub fn entry(label: &'static str, onclick: Callback<MouseEvent>) -> Html {
 pub struct MoreMenuProps {
     pub playground: Playground,
     /// Whether the page shows the live simulation instead of the preview.
-    pub is_live: bool,
+    pub is_editable: bool,
     /// The entries at the top of the menu.
     pub children: Html,
 }
 
 /// Renders the menu: its children, followed by the Focus picker and the help entries.
 #[component]
-pub fn MoreMenu(MoreMenuProps { playground, is_live, children }: &MoreMenuProps) -> Html {
+pub fn MoreMenu(MoreMenuProps { playground, is_editable, children }: &MoreMenuProps) -> Html {
     let show_shortcuts = Callback::from(|_| {
         // Focus the menu button first. When the dialog closes, the browser restores the previous focus, and this menu
         // entry will be hidden by then.
@@ -45,10 +45,10 @@ pub fn MoreMenu(MoreMenuProps { playground, is_live, children }: &MoreMenuProps)
         <div class="play-more">
             <Dropdown label="More tools" class="" icon={ui::figure::icon(picture::Icon::More.path())}>
                 { children.clone() }
-                if *is_live && !is_even { { entry("Play at constant speed", play_evenly) } }
-                if *is_live { <FocusPicker playground={playground.clone()} /> }
+                if *is_editable && !is_even { { entry("Play at constant speed", play_evenly) } }
+                if *is_editable { <FocusPicker playground={playground.clone()} /> }
                 <hr />
-                if *is_live { { entry("Keyboard shortcuts", show_shortcuts) } }
+                if *is_editable { { entry("Keyboard shortcuts", show_shortcuts) } }
                 { entry("What is simulated", Callback::from(|_| Location::new(Route::Model).go())) }
             </Dropdown>
         </div>

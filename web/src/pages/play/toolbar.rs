@@ -89,7 +89,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             if !is_narrow && (can_undo || can_redo) { { undo.clone() } }
             if check.is_none() && finding.is_none() { <AddMenu playground={playground.clone()} /> }
             if !is_narrow { { present_button(check.as_ref()) } }
-            <MoreMenu playground={playground.clone()} is_live={check.is_none()}>
+            <MoreMenu playground={playground.clone()} is_editable={check.is_none()}>
                 if is_narrow { <ExamplesButton ..props.clone() />{ present_button(check.as_ref()) }{ undo } }
                 { props.step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
                 { props.dock_entry("Script", Tab::Script) }
@@ -167,12 +167,12 @@ fn PreviewButton(ToolbarProps { playground, finding, check, wants_preview, .. }:
     let has_base = use_selector(playground, Rate::Table, |it| it.read(|bench, _| bench.script().base.is_some()));
     // A sketch has no simulation, so there is nothing to edit by clicking.
     let is_sketch = use_selector(playground, Rate::Table, |it| it.read(|bench, _| bench.script().is_sketch()));
-    let (is_live, wants_preview) = (check.is_none(), wants_preview.clone());
-    let label = if is_live { "Preview" } else { "Edit by clicking" };
+    let (is_editable, wants_preview) = (check.is_none(), wants_preview.clone());
+    let label = if is_editable { "Preview" } else { "Edit by clicking" };
     html! {
-        if !has_base && finding.is_none() && (is_live || !is_sketch) {
-            <button type="button" class="play-tool play-preview" aria-label={label} title={label} onclick={move |_| wants_preview.set(is_live)}>
-                if is_live { { icon(EYE) }<span>{ label }</span> } else { { label } }
+        if !has_base && finding.is_none() && (is_editable || !is_sketch) {
+            <button type="button" class="play-tool play-preview" aria-label={label} title={label} onclick={move |_| wants_preview.set(is_editable)}>
+                if is_editable { { icon(EYE) }<span>{ label }</span> } else { { label } }
             </button>
         }
     }

@@ -149,7 +149,7 @@ fn SessionPicture(SessionPictureProps { figure: props, on_action, is_explaining 
     let surface = Surface::clone(&surface);
     use_effect_with((session.clone(), surface.clone()), |(session, surface)| {
         let surface = surface.clone();
-        surface.set_has_cards(session.read(|player| player.subject().options.opens_cards));
+        surface.set_has_cards(session.read(|player| player.has_cards()));
         let subscription = session.on_frame(move |session| {
             let Some(picture) = session.picture() else { return };
             let (is_animating, selection) =

@@ -15,7 +15,7 @@ impl Player {
     /// The first run as it is now, to show a later one against.
     pub fn as_baseline(&self) -> Baseline {
         // Indexing reads every record. In the playground, the user may still change to a view that draws keys.
-        self.baseline(self.view().draws_keys() || self.subject.options.is_live)
+        self.baseline(self.view().draws_keys() || self.subject.changes.leave_end_open())
     }
 
     /// The same before a lesson's step restarts with the run of `next`.

@@ -60,6 +60,9 @@ impl Player {
         if is_moving {
             self.seek(shown_time);
         }
+        if self.subject.path.is_none() {
+            self.viewport().expect_new_width();
+        }
         if self.has_open_card() {
             self.set_subject(Subject { selection: None, ..self.subject.clone() });
         }
@@ -73,7 +76,12 @@ impl Player {
 
     /// Whether the selection has a card of actions.
     pub fn has_open_card(&self) -> bool {
-        self.subject.options.opens_cards && self.subject.selection.as_deref().is_some_and(views::has_card)
+        self.has_cards() && self.subject.selection.as_deref().is_some_and(views::has_card)
+    }
+
+    /// Whether selecting a thing opens a card with its actions.
+    pub fn has_cards(&self) -> bool {
+        self.subject.changes == views::Changes::FromNow
     }
 
     /// Pauses at a position, and lets the picture travel there.

@@ -234,7 +234,7 @@ impl Player {
 
     /// Whether the time bar grows as playing reaches its end. An example that nobody has touched rests on its result.
     fn plays_past_end(&self) -> bool {
-        self.mode() == PaceMode::Live || (self.subject().options.is_live && self.runs.is_open_ended())
+        self.mode() == PaceMode::Live || (self.subject().changes.leave_end_open() && self.runs.is_open_ended())
     }
 
     pub(super) fn prepared_with_runs(&mut self) -> (&mut Viewport, &mut Runs) {

@@ -30,6 +30,8 @@ pub struct Fitting {
     /// The numbers of runs, brokers, partitions and clients that the room was chosen for.
     counts: [usize; 4],
     validity: Validity,
+    /// The picture's factor from before a panel took a part of its stage, for as long as that is open.
+    factor_beside_panel: Option<f32>,
 }
 
 impl Fitting {
@@ -46,7 +48,10 @@ impl Viewport {
         }
         self.fitting.doubt(Validity::Outdated);
         let keeps_height = before.is_some_and(|before| before.size.height == stage.size.height);
-        if std::mem::take(&mut self.expects_new_width) && keeps_height {
+        let is_for_panel = std::mem::take(&mut self.expects_new_width) && keeps_height;
+        let has_narrowed = is_for_panel && before.is_some_and(|before| stage.size.width < before.size.width);
+        self.fitting.factor_beside_panel = self.fitting.room.as_ref().filter(|_| has_narrowed).map(|room| room.factor);
+        if is_for_panel {
             self.glide_to_width(stage.size.width);
         } else {
             self.fitting.room = None;
@@ -120,6 +125,7 @@ impl Viewport {
         let overlay = self.options.overlay.clone();
         let present = self.fitting.room.clone();
         let earlier_counts = self.fitting.counts;
+        let earlier_factor = self.fitting.factor_beside_panel;
         let (room, counts) = self.read_input(|input| {
             let probe = ViewProbe { view, input, overlay: overlay.as_deref() };
             let counts = counts(input);
@@ -129,7 +135,11 @@ impl Viewport {
             if may_stay && present.as_ref().is_some_and(stays) {
                 return (None, counts);
             }
-            (Some(stage.fit(input.subject, &probe)), counts)
+            let room = match earlier_factor {
+                Some(factor) => stage.fit_beside_panel(factor, &probe),
+                None => stage.fit(input.subject, &probe),
+            };
+            (Some(room), counts)
         })?;
         self.fitting.counts = counts;
         room

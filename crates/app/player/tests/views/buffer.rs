@@ -182,7 +182,7 @@ fn the_fullest_batch_never_shrinks() {
     let (mut runner, mut player) = at_step("staged/fill-the-buffer", "double");
     let records = |frame: &std::rc::Rc<Picture>| {
         let label = frame.item("batch")?.label.as_ref()?;
-        label.strip_prefix("Fullest batch so far: ")?.split(' ').next()?.parse::<u32>().ok()
+        label.strip_prefix("Largest batch: ")?.split(' ').next()?.parse::<u32>().ok()
     };
     // In this step the buffer drains, and the last batches are nearly empty.
     let counts = Vec::from_iter(play_next(&mut runner, &mut player).iter().filter_map(records));

@@ -143,7 +143,7 @@ fn the_coordinators_entries_never_cover_each_other() {
             let entries = frame.items.iter().filter(|item| item.id.starts_with("state:") && item.opacity > 0.5);
             let boxes: Vec<(&str, Area)> = entries.filter_map(|item| Some((&*item.id, item.body()?))).collect();
             for (place, (id, area)) in boxes.iter().enumerate() {
-                let covered = boxes[..place].iter().find(|(_, other)| other.overlaps(area.inset(2.0, 2.0)));
+                let covered = boxes[..place].iter().find(|(_, other)| other.overlaps(area.inset(4.0, 2.0)));
                 assert_eq!(covered, None, "{id} on a {}", format.name);
             }
         }

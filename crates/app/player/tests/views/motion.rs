@@ -6,7 +6,9 @@
 
 mod film;
 mod journeys;
+mod pace;
 mod rules;
+mod scenes;
 mod trips;
 
 use std::collections::BTreeSet;

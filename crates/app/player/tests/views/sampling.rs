@@ -45,7 +45,7 @@ pub fn flaws(name: &str, seed: u64, player: &mut Player, times: &dyn Fn(&mut Dic
             let size = dice.size();
             let flaws = catch_unwind(AssertUnwindSafe(|| flaws_at(player, view, time, size, &mut dice)));
             let flaws = flaws.unwrap_or_else(|_| vec!["panicked".into()]);
-            let mode = if player.subject().options.opens_cards { " in the playground" } else { "" };
+            let mode = if player.has_cards() { " in the playground" } else { "" };
             let place = format!("{file}, {}{mode}, {time}, {}x{}", view.id(), size.width, size.height);
             found.extend(flaws.iter().map(|flaw| format!("{place}, {flaw}")));
         }

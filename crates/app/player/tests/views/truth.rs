@@ -23,6 +23,7 @@ mod screen;
 mod split_keys;
 mod state;
 mod subject;
+mod word_count;
 mod written;
 
 use std::collections::BTreeMap;

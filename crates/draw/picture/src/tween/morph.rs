@@ -13,13 +13,14 @@ const LEFT_BEHIND: f32 = 0.25;
 
 /// Changes an item `weight` of the way to its `other` version, without moving it as a whole.
 pub fn toward(item: &mut Item, other: &Item, motion: &Motion, weight: f32) {
-    // Only matching parts can change gradually. A card that changes its size cannot wait for the rest to match.
+    // Only matching parts can change gradually. A countdown, or a card that changes its size, cannot wait for the rest
+    // to match.
     let pairs = item.parts.iter().zip(&other.parts);
     let matching = pairs.take_while(|(own, other)| is_same_kind(&own.shape, &other.shape)).count();
     let is_resized = item.body().zip(other.body()).is_some_and(|(own, other)| {
         (own.width - other.width).abs().max((own.height - other.height).abs()) >= RESIZE_MIN
     });
-    if matching < item.parts.len().max(other.parts.len()) && !is_resized {
+    if matching < item.parts.len().max(other.parts.len()) && !is_resized && !motion.counts {
         return;
     }
 

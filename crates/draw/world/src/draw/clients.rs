@@ -88,6 +88,7 @@ pub fn draw_client(picture: &mut Picture, placed: &PlacedClient<'_>) {
         body = body.fill(Tone::Panel).stroke(Tone::Line, 1.25);
     }
     let mut item = own.item.clone().with(body);
+    item.motion.counts = own.wait.is_some();
     item = item.with_all(client::avatar(
         &own.face,
         block.center,

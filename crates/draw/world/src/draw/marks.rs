@@ -91,7 +91,8 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
             let is_free =
                 |line: &Text| room.holds(line.bounds()) && taken.0.iter().all(|it| !it.overlaps(line.bounds()));
             if let Some(line) = lines.find(is_free) {
-                picture.add(Item::new(format!("number:{}@{offset}", placed.lane.item.id)).with(line));
+                let lane = &placed.lane.item.id;
+                picture.add(Item::new(format!("number:{lane}@{offset}")).with(line).inside(lane));
             }
         }
     }

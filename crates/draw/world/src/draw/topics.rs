@@ -98,7 +98,7 @@ fn countdown_width(wait: &Wait, room: f32) -> Option<f32> {
 
 fn track(placed: &PlacedLane<'_>) -> Item {
     let own = placed.lane;
-    let mut item = own.item.clone().with(Part::rect(placed.area, 12.0));
+    let mut item = own.item.clone().with(Part::rect(placed.area, 12.0)).receding();
     let Some(state) = own.state else { return item };
     item = item.with(lane::track(placed.track, state));
     if let Some((name, state)) = &own.tag {

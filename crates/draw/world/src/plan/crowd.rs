@@ -175,6 +175,9 @@ impl<'a> Request<'a, '_> {
             top += crowd.add_line(line, width, top) + gap;
         }
         crowd.area = Area::new(0.0, 0.0, width, top - gap);
+        if self.stand == Stand::Strip {
+            crowd.center_lone_avatar();
+        }
         crowd
     }
 
@@ -261,6 +264,16 @@ impl<'a> Crowd<'a> {
             self.note = self.note.or(piece.note);
         }
         height
+    }
+
+    /// A client without a frame or a card around it looks centered only if its avatar is.
+    fn center_lone_avatar(&mut self) {
+        let ([only], None) = (&mut self.clients[..], self.note) else { return };
+        let block = &mut only.block;
+        if only.frame.is_none() && !block.is_card {
+            let shift = (self.area.center().x - block.center.x).min(self.area.right() - block.area.right());
+            block.shift(shift.max(0.0), 0.0);
+        }
     }
 
     pub fn is_empty(&self) -> bool {

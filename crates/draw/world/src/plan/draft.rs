@@ -51,7 +51,7 @@ pub struct Draft<'a> {
     gap: f32,
     has_dials: bool,
     style: Style,
-    /// The lanes that may be drawn, the most important first, and the first of those that are.
+    /// The lanes that may be drawn, the most important first, and those that are.
     ranked: Vec<LanePlace>,
     shown: Vec<LanePlace>,
     /// The heights of the brokers and the footer, with their gaps.
@@ -151,8 +151,22 @@ impl<'a> Draft<'a> {
             }
             self.shown.pop();
         }
+        self.refill(lowest);
         let fitting = self.fitting(ladder);
         self.choose_style(&fitting)
+    }
+
+    /// Takes back the folded lanes that fit after all, because they are in a column beside the one that was too high.
+    fn refill(&mut self, lowest: &[Style]) {
+        if !self.bands.iter().any(|band| matches!(band, Band::Topics { columns, .. } if columns.len() > 1)) {
+            return;
+        }
+        for index in self.shown.len()..self.ranked.len() {
+            self.shown.push(self.ranked[index]);
+            if self.fitting(lowest).is_empty() {
+                self.shown.pop();
+            }
+        }
     }
 
     /// Lays out all clients. The strips and their gaps take at most `limit` together.
@@ -304,7 +318,7 @@ impl<'a> Draft<'a> {
             let is_empty = self.world.topics[*topic].lanes[*index].content.final_end == 0;
             !(is_empty && self.world.spares_empty_lanes && self.ranked.len() > LANES_ALWAYS_WANTED)
         };
-        let lanes = self.ranked[self.shown.len()..].iter().filter(|key| is_missed(key));
+        let lanes = self.ranked.iter().filter(|key| !self.shown.contains(key) && is_missed(key));
         let sections =
             usize::from(self.footer < self.world.footer) + usize::from(self.brokers == 0.0) * self.world.brokers.len();
         let overflow = if self.height() > self.size.height + 1.0 { OVERFLOW } else { 0 };

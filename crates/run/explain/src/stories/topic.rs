@@ -30,7 +30,7 @@ fn scope(scene: &Scene<'_>) -> Scope {
     let names = scene.topics_in_view();
     let everything = Scope::of(Aspects::ALL);
     // Without a focus, the playground shows whichever topic the user has touched last.
-    let may_show_any = scene.viewpoint.is_live && scene.viewpoint.focus.is_none();
+    let may_show_any = scene.viewpoint.is_open_ended && scene.viewpoint.focus.is_none();
     if may_show_any || run.snapshot.user_topics().all(|topic| names.contains(&&*topic.name)) {
         return everything;
     }
@@ -256,7 +256,7 @@ fn commit_switched(run: &RunFacts<'_>) -> Option<Explanation> {
 
 /// Says what to try in a playground where nothing is going on.
 pub(super) fn add_hint(run: &RunFacts<'_>, found: &mut [Explanation]) {
-    if !run.scene.viewpoint.is_live {
+    if !run.scene.viewpoint.is_open_ended {
         return;
     }
     if run.snapshot.user_topics().next().is_none() {

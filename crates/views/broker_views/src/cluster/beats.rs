@@ -117,7 +117,7 @@ impl Motion {
     fn millis(self) -> u32 {
         match self {
             Motion::Update => 200,
-            Motion::Write | Motion::Read => 350,
+            Motion::Write | Motion::Read => Beat::TRIP,
             Motion::Fault => 600,
             Motion::Metadata | Motion::Reassign => 1_000,
         }

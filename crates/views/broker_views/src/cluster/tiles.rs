@@ -222,8 +222,9 @@ fn leadership(model: &Model<'_>, layout: &Layout, replica: Replica<'_>, tag: Are
     let crown = model.broker_index(replica.broker).and_then(|broker| crown(layout, broker, tag, slot));
     item = item.with_all(crown.map(|at| Part::icon(Icon::Leader, at, CROWN, tone)));
 
-    // The menu offers a preferred leader election if the preferred replica is not the leader.
-    let is_offered = partition.replicas.first() != Some(&leader) && !model.input.subject.options.opens_cards;
+    // The menu offers a preferred leader election if the preferred replica is not the leader. A card has that too.
+    let is_offered =
+        partition.replicas.first() != Some(&leader) && model.input.subject.changes.card(&item.id).is_none();
     let actions =
         |state: actions::State<'_>| actions::partition(state, model.topics[replica.key.0].name, partition.partition);
     let election = is_offered.then(|| Offers::of(model.input, actions).action(Verb::ElectPreferred)).flatten();

@@ -42,10 +42,10 @@ impl Motion {
     fn millis(self) -> u32 {
         match self {
             Motion::Grow => 80,
-            Motion::Call => 300,
             Motion::Fault => 500,
-            Motion::Watermark | Motion::Deliver => 650,
-            Motion::Append | Motion::Replicate => 750,
+            Motion::Watermark => 500,
+            Motion::Call | Motion::Append | Motion::Deliver => Beat::TRIP,
+            Motion::Replicate => Beat::TRIPS,
             Motion::Request => 1_000,
             Motion::Metadata | Motion::Reject | Motion::Truncate => 1_300,
         }

@@ -169,11 +169,13 @@ pub fn draw_acknowledgments(picture: &mut Picture, model: &Model<'_>, plan: &Pla
     else {
         return;
     };
+    let is_due = |event: &engine::Event| model.input.cue.is_some_and(|cue| event.index <= cue.event);
     for event in model.past.iter().rev().take_while(|event| event.moment.time == model.input.now) {
         let engine::EventKind::BatchAcknowledged { producer, base_offset: Some(offset), .. } = &event.kind else {
             continue;
         };
-        let Some(avatar) = plan.avatar(&ItemId::producer(producer).to_string()) else { continue };
+        let avatar = plan.avatar(&ItemId::producer(producer).to_string());
+        let Some(avatar) = avatar.filter(|_| is_due(event)) else { continue };
         let disc = Part::circle(avatar.center(), 10.0).fill(Tone::Good);
         let item = Item::new(format!("ack:{}", event.index)).with(disc).with(Part::icon(
             Icon::Check,
@@ -182,7 +184,13 @@ pub fn draw_acknowledgments(picture: &mut Picture, model: &Model<'_>, plan: &Pla
             Tone::Panel,
         ));
         let start = lane.row.place(*offset).center();
-        picture.add(item.enters_from(start).via([lane.tag.center()]).absorbed().floating());
+        picture.add(
+            item.enters_from(start)
+                .via([lane.tag.center()])
+                .awaiting(Some(lane.lane.item.id.clone()))
+                .absorbed()
+                .floating(),
+        );
     }
 }
 

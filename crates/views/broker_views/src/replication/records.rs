@@ -40,7 +40,7 @@ pub fn tiles(model: &Model<'_>) -> Tiles {
         lettering,
         has_keys,
         needs_keys: has_keys && model.survey.final_end <= 12,
-        is_open_ended: model.has_buttons() || model.input.subject.options.is_live,
+        is_open_ended: model.has_buttons() || model.input.subject.changes.leave_end_open(),
         scale: model.survey.is_bulk.then_some(model.survey.final_end),
         ..Tiles::default()
     }

@@ -99,7 +99,7 @@ fn log(model: &Model<'_>, replica: &Replica<'_>, place: usize, rank: u16) -> Lan
         state: Some(state),
         exists: true,
         tag: Some((
-            tag::short_name(model.survey.partition.partition),
+            model.input.run().brief_partition(model.survey.partition.partition),
             if is_assigned { tag } else { tag::State::Left },
         )),
         start: model.start(),

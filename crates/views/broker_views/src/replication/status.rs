@@ -6,7 +6,7 @@ use moves::actions;
 use picture::{Icon, Tone};
 
 use super::model::{Model, Replica};
-use super::wording::{ids, seconds};
+use super::wording::seconds;
 use analysis::replication::broker_list;
 
 pub struct Status {
@@ -179,7 +179,7 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     } else if !awaited.is_empty() {
         let details = vec![
             tr!("From {brokers}", brokers = broker_list(&awaited)),
-            tr!("From {brokers}", brokers = ids(&awaited)),
+            tr!("From {brokers}", brokers = messages::list(awaited.iter().map(|id| format!("B{id}")))),
         ];
         Status { details, ..Status::new(tr!("Waiting for a fetch"), tr!("Needs a fetch"), "", Tone::Warn) }
     } else if state.removing.contains(&replica.id) {

@@ -99,9 +99,8 @@ fn partitions(input: &Input<'_>, model: &Sizing<'_>) -> Vec<Control> {
         Control::new("partitions", "Partitions", ControlKind::Stepper { value: units::grouped(count), less, more })
     };
 
-    // In the playground, the controls change the running topic.
-    if input.subject.options.is_live {
-        let setting = live::name("partitions", &ItemId::topic(name));
+    // A live setting changes the running topic.
+    if let Some(setting) = live::offered(input, "partitions", &ItemId::topic(name)) {
         let set = |count: u64| Action::Set(setting.clone(), count.to_string());
         let stepper = stepper(less.map(set), more.map(set));
         return vec![Control::new("count", "Count", ControlKind::Field { setting, prefix: String::new() }), stepper];

@@ -73,7 +73,8 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             EventKind::SegmentDeleted { .. } | EventKind::LogCleaned { .. } => 1_800,
             EventKind::SegmentRolled { .. } | EventKind::SegmentUploaded { .. } => 1_000,
             EventKind::PositionReset { .. } => 900,
-            _ => 400,
+            EventKind::BatchAppended { .. } => Beat::TRIP,
+            _ => Beat::CHANGE,
         };
         appended = if is_append(&event) { Some(time) } else { appended };
         if millis > 0 {

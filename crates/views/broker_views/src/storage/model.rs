@@ -118,7 +118,7 @@ impl<'a> Model<'a> {
         let subject = self.input.subject;
         self.sets(config)
             || self.can_age()
-            || subject.options.is_live
+            || subject.changes.leave_end_open()
             || subject.may_adjust(&format!("topic.{config}"))
             || subject.named.iter().any(|name| name == item)
     }

@@ -63,12 +63,8 @@ fn batch(model: &Model<'_>, line: Area) -> Option<Item> {
     let space = (filled.width / drawn as f32 / 3.0).min(1.5);
     let record = |index| Part::rect(filled.column(index, drawn, space), 0.0).fill(Tone::Dim.shade(Shade::Strong));
     let records = units::count(count, if model.codec().is_some() { "compressed record" } else { "record" });
-    let wordings = [
-        format!("Fullest batch so far: {records}"),
-        format!("Up to {records}"),
-        records,
-        units::count(count, "record"),
-    ];
+    let wordings =
+        [format!("Largest batch: {records}"), format!("Up to {records}"), records, units::count(count, "record")];
     let item = Item::new(model.id("batch"))
         .with(Part::rect(cell, 3.0).stroke(Tone::Dim, 1.0))
         .with_all((0..drawn).map(record))

@@ -9,7 +9,7 @@ use engine::scenario::{WhenFull, Workload};
 use engine::snapshot::{ClientProcess, ProducerSnapshot};
 use engine::transaction::{Call, WaitReason};
 use moves::variation;
-use picture::{Action, ItemId, Tone, ViewChange};
+use picture::{Action, ItemId, Tone};
 use viewkit::{Find, Input, Run, live};
 
 /// Red is left to the marks on stuck partitions, and gray to free memory.
@@ -142,11 +142,12 @@ impl<'a> Model<'a> {
 
     /// The action that opens the producer's card, on a page that has cards.
     pub fn open_card(&self) -> Option<Action> {
-        self.input
-            .subject
-            .options
-            .opens_cards
-            .then(|| Action::View(ViewChange::Select(ItemId::producer(self.name).to_string())))
+        self.input.subject.changes.card(ItemId::producer(self.name))
+    }
+
+    /// Whether a stepper changes the present value of a setting, and not the value that the run starts with.
+    pub fn changes_present(&self, setting: &str) -> bool {
+        viewkit::live::offered(self.input, setting, &ItemId::producer(self.name)).is_some()
     }
 
     /// Whether its memory is librdkafka's queue, which counts messages.

@@ -45,9 +45,8 @@ pub fn with_menu(item: Item, labels: [&str; 2], actions: Option<[Option<Action>;
 }
 
 fn inlet(model: &Model<'_>) -> Pipe {
-    // In the playground, the stepper changes the present rate. Elsewhere it sets the rate that the run starts with.
-    let is_live = model.input.subject.options.is_live;
-    let latest = if is_live { model.run.starts.last_workload(model.name, model.run.snapshot.moment) } else { None };
+    let latest = model.run.starts.last_workload(model.name, model.run.snapshot.moment);
+    let latest = latest.filter(|_| model.changes_present("rate"));
     let workload = latest.as_ref().or(model.workload());
 
     // A workload has either a rate or an interval, which is converted to sends per second.
@@ -76,9 +75,7 @@ fn inlet(model: &Model<'_>) -> Pipe {
 }
 
 fn outlet(model: &Model<'_>) -> Pipe {
-    // As at the inlet, the stepper changes the present value in the playground.
-    let is_live = model.input.subject.options.is_live;
-    let latest = if is_live { model.run.starts.batch_time(model.run.snapshot.moment) } else { None };
+    let latest = model.run.starts.batch_time(model.run.snapshot.moment).filter(|_| model.changes_present("batch_time"));
     let time = latest.or(model.run.scenario.cluster.batch_time).map_or(0, |time| time.0);
 
     // A first limit is easier to type as a rate than to reach in steps.

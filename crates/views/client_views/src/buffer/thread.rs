@@ -27,7 +27,7 @@ pub fn status(model: &Model<'_>) -> (String, String) {
         State::Idle => ("Idle".to_owned(), "It has nothing to send"),
         State::Flowing if model.longest_wait().is_some() => (format!("{call} returns again"), "It was blocked earlier"),
         State::Flowing if model.is_full() => (format!("{call} returns at once"), "Memory is freed just in time"),
-        State::Flowing => (format!("{call} returns at once"), "There is space for the record"),
+        State::Flowing => (format!("{call} returns at once"), ""),
         State::Throttled(percent) => {
             return (format!("{call} blocks briefly"), format!("The thread waits {percent}% of the time"));
         }

@@ -40,7 +40,7 @@ fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
 
     // A picture that compares two mappings asks which keys differ. None does while the producer uses the old count.
     match found.iter_mut().find(|other| other.kind == Kind::OldMetadata) {
-        Some(wait) if run.scene.viewpoint.is_live => reword(wait, &map),
+        Some(wait) if run.scene.viewpoint.is_open_ended => reword(wait, &map),
         None if is_asked => own.source = Source::Asked,
         _ => {}
     }

@@ -127,7 +127,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 Beat::at(event, 300)
             }
             EventKind::BatchAppended { batch, .. } if source.covers(&batch.partition.topic) => {
-                Beat::at(event, if sent <= SLOW_RECORDS { 900 } else { 550 })
+                Beat::at(event, if sent <= SLOW_RECORDS { Beat::TRIPS } else { Beat::TRIP })
             }
             EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. })
                 if &*partition.topic == source.topic =>

@@ -120,11 +120,9 @@ fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Are
     let name = &*model.source.producer.name;
     let Some(place) = model.run.scenario.producers.iter().position(|spec| spec.name == name) else { return false };
     let mut settings = (place == 0).then(|| "client".to_owned()).into_iter().chain([format!("client.{name}")]);
-    let live_setting = live::setting(&model.input, "client", &ItemId::producer(name));
-    let setting = if model.input.subject.options.is_live {
-        live::current(&model.input, &live_setting).map(|_| live_setting)
-    } else {
-        settings.find(|setting| model.input.subject.may_adjust(setting))
+    let setting = match live::offered(&model.input, "client", &ItemId::producer(name)) {
+        Some(setting) => live::current(&model.input, &setting).map(|_| setting),
+        None => settings.find(|setting| model.input.subject.may_adjust(setting)),
     };
     let (Some(setting), Some(current)) = (setting, model.client) else { return false };
     let [toggle, more] = keymap::client_controls(current, &setting, room.width - keep);

@@ -72,17 +72,12 @@ fn frames(layout: &Layout) -> Item {
     let serializer = frame(layout.station(SendPhase::Bytes));
     let partitioner = frame(layout.panel().union(layout.station(SendPhase::Pick)));
     let heading = |area: Area, name: &str| text(point(area.x + 12.0, area.y + 14.0), name).bold();
-    let note = heading(partitioner, tr!("Partitioner")).dim();
-    let note_at = note.at.offset(note.width() + 4.0, 0.0);
-    let wordings =
-        [tr!("The producer picks the partition, not the broker"), tr!("Runs in the producer, not in the broker")];
     Item::new("frames")
         .with(Part::rect(layout.card, 0.0))
         .with(Part::rect(serializer, 12.0).fill(Color::LANE))
         .with(Part::rect(partitioner, 12.0).fill(Color::LANE))
         .with(heading(serializer, tr!("Serializer")).dim().fit(serializer.width - 12.0))
-        .with(note)
-        .with(Font::SMALL.fit(note_at, &wordings, partitioner.right() - note_at.x).dim())
+        .with(heading(partitioner, tr!("Partitioner")).dim())
 }
 
 /// The band that joins the stations, colored as far as the record has come.

@@ -22,6 +22,11 @@ const TOGETHER: u64 = 20_000;
 /// A wait of this many microseconds gets a picture of its own.
 const WAIT: u64 = 100_000;
 
+/// With more transactions than this, their labels would fill the time bar.
+const COMMITS_MARKED_MAX: usize = 6;
+/// Several tags travel in a rebalance or an election, and they are the point of the picture.
+const HANDOVER_MILLIS: u32 = 1_100;
+
 /// What kind of motion an event is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Motion {
@@ -60,11 +65,16 @@ struct Seen<'a> {
     timed_out: BTreeSet<&'a str>,
     log_starts: BTreeMap<&'a TopicPartition, u64>,
     committed: BTreeMap<(&'a str, &'a TopicPartition), u64>,
+    /// Whether a stream commits so often that only the commits that a command asks for are key moments.
+    has_routine_commits: bool,
+    /// Whether a command has asked for a commit since the latest record was sent.
+    is_commit_due: bool,
 }
 
 pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
     let topics = topics_in_view(trace.scenario, trace.last, trace.subject, layers, trace.touched);
-    let mut seen = Seen::default();
+    let has_routine_commits = trace.events.iter().filter(|event| is_decision(event)).count() > COMMITS_MARKED_MAX;
+    let mut seen = Seen { has_routine_commits, ..Seen::default() };
     for event in trace.events {
         if layers.all_topics && matches!(event.kind, EventKind::RecordPartitioned { .. }) {
             *seen.sends.entry(second_of(event)).or_default() += 1;
@@ -94,11 +104,11 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
             current = Some((time, motion));
         }
         let millis = match motion {
-            // Nothing travels, and the record's mark changes only at the end of the beat.
-            Motion::Change if matches!(event.kind, EventKind::Share(ShareEvent::RecordsAcknowledged { .. })) => 350,
-            Motion::Hash | Motion::Read | Motion::Change => 600,
-            Motion::Write | Motion::Request => 750,
-            Motion::Marker | Motion::Revoke | Motion::Assign | Motion::Jump => 900,
+            Motion::Change => Beat::CHANGE,
+            Motion::Hash | Motion::Request => Beat::TRIP,
+            Motion::Revoke => 600,
+            Motion::Write | Motion::Read | Motion::Marker | Motion::Jump => Beat::TRIPS,
+            Motion::Assign => HANDOVER_MILLIS,
         };
         beats.push(Beat { key_moment, ..Beat::at(event, millis).joined(is_joined) });
     }
@@ -115,6 +125,14 @@ impl<'a> Seen<'a> {
             self.timed_out.remove(&**consumer);
         }
 
+        match &event.kind {
+            EventKind::CommandApplied { command, .. } => {
+                self.is_commit_due |= matches!(**command, Command::CommitTransaction { .. });
+            }
+            EventKind::RecordPartitioned { .. } => self.is_commit_due = false,
+            _ => {}
+        }
+
         // Layers add motions for hashes, transaction markers and assignments. A commit needs its bookmark.
         match &event.kind {
             EventKind::RecordPartitioned { .. }
@@ -129,7 +147,8 @@ impl<'a> Seen<'a> {
                 } else {
                     (tr!("Abort" as "end of a transaction"), Tone::Warn)
                 };
-                Some((Motion::Marker, Some(Milestone::new(word, tone))))
+                let is_routine = *marker == MarkerKind::Commit && self.has_routine_commits && !self.is_commit_due;
+                Some((Motion::Marker, (!is_routine).then(|| Milestone::new(word, tone))))
             }
             EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if layers.handovers => {
                 let before = self.owned.insert(consumer, owned);
@@ -223,6 +242,9 @@ impl<'a> Seen<'a> {
             }
             // What exists from the start is in the first picture.
             _ if time == 0 => None,
+            EventKind::Group(GroupEvent::AssignmentChanged { .. }) | EventKind::LeaderElected { .. } => {
+                Some((Motion::Assign, milestones::of_event(event, trace)))
+            }
             _ => Some((Motion::Change, milestones::of_event(event, trace))),
         }
     }

@@ -42,7 +42,7 @@ impl Missing {
 
 /// Only a page with an Add menu can act on a placeholder.
 pub fn has_placeholders(model: &Model<'_>) -> bool {
-    model.layers.all_topics && model.input.subject.options.opens_cards && model.may_command()
+    model.layers.all_topics && model.input.subject.changes.addition("producer").is_some() && model.may_command()
 }
 
 /// An empty avatar where the first producer or the first consumer will be.
@@ -61,7 +61,8 @@ pub fn placeholders(model: &Model<'_>) -> Vec<Group> {
 
 /// Draws a cluster without topics: the offer to create one, above the brokers.
 pub fn draw(input: &Input<'_>, layers: Layers) -> Picture {
-    let mut picture = if input.subject.options.opens_cards { empty_flow(input) } else { logs::no_topic(input) };
+    let may_add = input.subject.changes.addition("topic").is_some();
+    let mut picture = if may_add { empty_flow(input) } else { logs::no_topic(input) };
     let world = World { brokers: brokers::all(input, layers, &[]), ..World::default() };
     if !world.brokers.is_empty() {
         world.draw_brokers(&mut picture, input.size.area().inset(8.0, 12.0).split_bottom(34.0, 0.0).0);

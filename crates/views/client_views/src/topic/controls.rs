@@ -88,7 +88,7 @@ fn key_field(model: &Model<'_>) -> Option<Control> {
     let subject = model.input.subject;
     let kind = ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() };
     let has_workload = model.run.scenario.producers.iter().any(|spec| spec.workload.is_some());
-    (has_workload && model.may_command() && subject.may_adjust("keys") && !subject.options.opens_cards)
+    (has_workload && model.may_command() && subject.may_adjust("keys"))
         .then(|| Control::new("keys", tr!("Other keys"), kind))
 }
 

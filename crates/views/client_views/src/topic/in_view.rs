@@ -17,7 +17,7 @@ pub fn topics_in_view<'a>(
     if layers.all_topics {
         return snapshot.user_topics().map(|topic| &*topic.name).collect();
     }
-    let touched = if subject.options.is_live { touched } else { &[] };
+    let touched = if subject.changes.leave_end_open() { touched } else { &[] };
     let recency = |name: &str| touched.iter().position(|id| *id == ItemId::topic(name)).unwrap_or(usize::MAX);
     analysis::topics::in_view(scenario, snapshot, subject.focus.as_deref(), &recency)
 }

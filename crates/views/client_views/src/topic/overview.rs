@@ -23,10 +23,12 @@ fn model<'a>(input: &Input<'a>) -> Option<Model<'a>> {
     let layers = layers::of_overview(input.subject);
     let mut model = Model::new(input, layers, &names_in_view(input, layers))?;
 
-    // Whoever starts with the smallest whole system meets its brokers later: in their own view, or when one fails.
-    let is_smallest = [model.producers.len(), model.topics.len(), model.readers.len()] == [1; 3]
+    // The smallest system shows its brokers only when they matter, such as when one fails.
+    let is_smallest = model.producers.len() == 1
+        && model.topics.len() == 1
+        && model.readers.len() <= 1
         && model.run.last.brokers.len() <= USUAL_BROKERS;
-    model.layers.brokers = !(is_smallest && input.subject.options.opens_cards) || input.subject.options.shows_details;
+    model.layers.brokers = !is_smallest || input.subject.options.shows_details;
     model.owners = viewkit::moved::owners(input);
     Some(model)
 }

@@ -82,7 +82,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
 
         // The log end offset follows the bar. Ticks separate the records if they are wide enough.
         let count = Font::SMALL.fit(bar.at(1.0, 0.5).offset(12.0, 0.0), &[log.end.to_string()], 40.0).dim();
-        picture.add(Item::new(format!("length:{}", log.name)).with(count));
+        if !super::notes::has_note(model, log) {
+            picture.add(Item::new(format!("length:{}", log.name)).with(count));
+        }
         let is_ticked =
             has_ticks && lane.row.place(0).width >= TICKS.0 && !model.spans.iter().any(|span| is_in(span, log));
         let tick = |offset: u64| {
@@ -252,6 +254,13 @@ fn lag<'a>(model: &Model<'a>, lane: &Lane<'a, '_>) -> Option<Item> {
     let is_marked = model.spans.iter().any(|span| is_in(span, log) && span.offsets.end > offsets.start);
     let mut wordings = Vec::from_iter((!is_marked).then(|| backlog::words(model, count)));
     wordings.extend((!is_marked).then(|| count.to_string()));
-    let item = stretch(format!("lag:{}", log.name), area, tone.shade(Shade::Soft), &wordings);
+    let mut item = stretch(format!("lag:{}", log.name), area, tone.shade(Shade::Soft), &wordings);
+
+    // The bookmark stands inside the lag while some of its records are polled, and the words keep clear of it.
+    if polled > 0 {
+        let (before, after) = area.split_left(lane.row.before(position).clamp(area.x, area.right()) - area.x, 0.0);
+        let free = if before.width > after.width { before } else { after };
+        item.parts[1] = stretch(String::new(), free, tone.shade(Shade::Soft), &wordings).parts.remove(1);
+    }
     Some(if count > 0 { item.named("lag", tone) } else { item })
 }

@@ -5,10 +5,11 @@ use messages::{tr, trn};
 use parts::Status;
 use parts::client::{self, State};
 use picture::{Dash, Item, Part, Picture, Tone, point};
+use viewkit::explain::Kind;
 
-use super::STATES;
 use super::model::Model;
 use super::seats::Seats;
+use super::{HEARTBEATS, STATES};
 
 /// The room in a group's frame for the line, and for the members that wait at it.
 const WIDTH: f32 = 36.0;
@@ -18,17 +19,23 @@ fn is_asked_for(model: &Model<'_>) -> bool {
     model.shows(STATES) || model.input.subject.named.iter().any(|name| name == "barrier")
 }
 
+/// The barrier is a state of the protocol, which the plain form shows only if the group is stuck at it.
+fn is_included(model: &Model<'_>) -> bool {
+    let is_stuck = model.shown_problem().is_some_and(|problem| problem.kind == Kind::RebalanceStuck);
+    is_asked_for(model) || model.shows(HEARTBEATS) || is_stuck
+}
+
 /// The width that the barrier needs at any time.
 pub fn width(model: &Model<'_>) -> f32 {
     let subject = model.input.subject;
     let may_close = subject.may_adjust("commands") || model.later_changes().next().is_some();
-    let is_seen = is_asked_for(model) || model.is_at_barrier() || (may_close && !subject.options.is_still);
+    let is_seen = is_asked_for(model) || note(model).is_some() || (may_close && !subject.options.is_still);
     if model.protocol() == GroupType::Classic && is_seen { WIDTH } else { 0.0 }
 }
 
 /// What a closed barrier waits for.
 pub fn note(model: &Model<'_>) -> Option<Status> {
-    let members = model.group.filter(|_| model.is_at_barrier())?.members.len();
+    let members = model.group.filter(|_| model.is_at_barrier() && is_included(model))?.members.len();
     let awaited = model.awaited();
     let joined = members.saturating_sub(awaited.len());
     let [long, short] = match model.state() {

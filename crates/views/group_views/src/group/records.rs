@@ -10,6 +10,7 @@ use world::{Connection, Group, Offsets, Plan, Tiles, Wire, World};
 
 use super::model::Model;
 use super::{SEPARATED, TURNS, is_named, lanes, members, result, tags};
+use crate::ownership::Kind;
 
 /// With more partitions or members, the lanes would crowd out the group.
 const LANES_MAX: usize = 12;
@@ -53,16 +54,25 @@ pub fn draw(input: &Input<'_>, models: &[Model<'_>], size: Size) -> Option<Pictu
 
     // While some partitions have just moved, the records of the others step back.
     let has_moves = models.iter().any(|model| result::moved(model) > 0);
+    let is_handover = input.cue.is_some() && models.iter().any(is_handing_over);
     let mut ids = RecordIds::default();
     let logs = Vec::from_iter(topics.iter().map(|topic| Vec::from_iter(topic.lanes())));
     plan.draw_records(&mut drawn, &mut |lane, offset| {
         let has_moved = lane.lane.marks.iter().any(|mark| mark.bookmark.tone == picture::Tone::Accent);
         let usual = if has_moves && !has_moved { State::Pale } else { State::Settled };
-        lanes::entry(input.run(), &logs[lane.topic][lane.key.1 as usize], offset, usual, &mut ids)
+        let mut entry = lanes::entry(input.run(), &logs[lane.topic][lane.key.1 as usize], offset, usual, &mut ids);
+
+        // They do so as the tags set out. A record that has just been written still waits for the end of its motion.
+        entry.item.motion.is_cause = usual == State::Pale && is_handover;
+        entry
     });
     let mut picture = Picture::new(input.size);
     picture.insert(drawn, picture::point(-MARGIN, 0.0));
     Some(picture)
+}
+
+fn is_handing_over(model: &Model<'_>) -> bool {
+    model.past().last().is_some_and(|latest| latest.kind == Kind::Gets && latest.time() == model.input.now)
 }
 
 fn has_all_buttons(picture: &Picture, world: &World) -> bool {

@@ -64,7 +64,9 @@ fn with_role(model: &Model<'_>, member: &Member<'_>, mut status: Status) -> Stat
 
 /// The status of a member that has no problem.
 fn ordinary(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
-    let is_waiting = member.record.is_none() || model.state() != GroupState::Stable || !member.target.is_empty();
+    // Between the two rounds of a cooperative rebalance, the group is stable for a moment.
+    let is_rebalancing = model.state() != GroupState::Stable || model.partitions.iter().any(|it| it.is_in_transit());
+    let is_waiting = member.record.is_none() || is_rebalancing || !member.target.is_empty();
     let records: u64 = member.held.iter().filter_map(|row| model.pile(*row)).sum();
     Some(match member.held.len() {
         0 if member.record.is_none() && member.client.state == ClientMemberState::Unsubscribed => {

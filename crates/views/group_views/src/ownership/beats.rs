@@ -15,6 +15,8 @@ const TURNS_MAX: usize = 12;
 pub struct Pace {
     /// Milliseconds for a motion in which partitions change hands.
     pub handover: u32,
+    /// Milliseconds for a change of a member, such as a join or a revocation.
+    pub change: u32,
     /// Milliseconds for any other motion.
     pub other: u32,
     /// Milliseconds for each partition, if they land one at a time. A phase counts those that have yet to land.
@@ -32,11 +34,12 @@ pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
     let mut rest = &activities[..];
     while !rest.is_empty() {
         let (motion, later) = rest.split_at(motion_length(rest));
-        // The tags of a crashed member stay until it is removed.
-        let moves =
-            |kind: Kind| matches!(kind, Kind::Gets | Kind::IsRemoved) || (kind.lifts() && kind != Kind::Crashes);
-        let hands_over = motion.iter().any(|activity| moves(activity.kind));
-        let millis = if hands_over { pace.handover } else { pace.other };
+        // A tag that its member lets go stays in its place, and travels only when it has a new owner.
+        let millis = match motion {
+            _ if motion.iter().any(|activity| activity.kind == Kind::Gets) => pace.handover,
+            _ if motion.iter().any(|activity| activity.kind != Kind::Other) => pace.change,
+            _ => pace.other,
+        };
 
         // Join the activities of one motion, so that they are animated together.
         let first = beats.len();

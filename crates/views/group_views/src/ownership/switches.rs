@@ -69,9 +69,9 @@ pub fn variations(input: &Input<'_>, group: &str) -> Vec<Control> {
 
     // After a member has migrated, the initial protocol and assignor no longer describe the group.
     let has_migrated = migrated_group(input).is_some();
-    // The playground's controls show the present values, but no single value describes a group whose members differ.
+    // Live controls show the present values, but no single value describes a group whose members differ.
     let shown = input.run().snapshot.group(group);
-    let is_migrating = input.subject.options.is_live && has_migrated && shown.is_some_and(|it| is_mixed(input, it));
+    let is_migrating = shows_present(input, group) && has_migrated && shown.is_some_and(|it| is_mixed(input, it));
     let choice = |name: &str, label: &str, values: &[(&str, &str)]| {
         let switch = switches::choice(input, &setting(name), label, values, &current(name)?)?;
         Some(match name {
@@ -175,8 +175,8 @@ fn values(input: &Input<'_>, group: &str) -> Option<[String; 2]> {
     let membership =
         if membership == "static" { tr!("static" as "membership") } else { tr!("dynamic" as "membership") };
     let wordings = [tr!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
-    // In the playground, the controls show the present protocol, so it needs a caption only while members differ.
-    let migrated = migrated_group(input).filter(|migrated| !input.subject.options.is_live || is_mixed(input, migrated));
+    // Live controls show the present protocol, so it needs a caption only while members differ.
+    let migrated = migrated_group(input).filter(|migrated| !shows_present(input, group) || is_mixed(input, migrated));
     (input.runs.len() == 1).then(|| migrated.map_or(wordings, |group| migration(input, group)))
 }
 
@@ -194,4 +194,9 @@ pub fn with_values(input: &Input<'_>, group: &str, draw: &dyn Fn(&Input<'_>) -> 
     let line = Font::SMALL.fit(point(width / 2.0, height - 9.0), &wordings, width - 24.0);
     picture.add(Item::new("values").with(line.dim().middle()).cause());
     picture
+}
+
+/// Whether the group's switches show its present values, and not those that the run starts with.
+fn shows_present(input: &Input<'_>, group: &str) -> bool {
+    viewkit::live::offered(input, "protocol", &picture::ItemId::group(group)).is_some()
 }

@@ -6,8 +6,9 @@ use parts::frame::Frame;
 use picture::{Area, Item, Part, Picture, Shade, Tone, point, text};
 use viewkit::{Font, font_size};
 
+use super::COUNTS;
 use super::side::{Period, Side};
-use super::{COUNTS, brackets, ruler};
+use super::{brackets, ruler};
 use crate::group::Model;
 use crate::ownership::{self, Bars, Cause, Cost, Measure};
 
@@ -95,7 +96,9 @@ pub fn panel(picture: &mut Picture, sides: &[Side<'_>], area: Area) {
     };
     let title = Font::bold(font_size::LARGE).text(point(inner.x, area.y + 18.0), measure.title()).fit(inner.width);
     let detail = Font::SMALL.text(title.at.offset(0.0, 18.0), explanation).dim().fit(inner.width);
-    picture.add(Item::new("totals").with(Frame::default().outline(area)).with(title).with(detail));
+    let is_explained = sides.len() > 1 || model.shows(COUNTS) || model.input.subject.options.hides_outcome;
+    let heading = Item::new("totals").with(Frame::default().outline(area)).with(title);
+    picture.add(heading.with_all(is_explained.then_some(detail)));
 
     // The number of cells that fit decides whether each change has its own total. All meters share one scale.
     let blocks = inner.split_top(HEADING, 0.0).1;

@@ -47,7 +47,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             _ if !is_drawn(event) => return (has_code && analysis::code::needs(event)).then(|| Beat::at(event, 100)),
             EventKind::BatchAppended { batch, .. } => {
                 let is_output = batch.records.first().is_some_and(|record| pipeline::source(record).is_some());
-                Beat::at(event, if is_output { 800 } else { 600 })
+                Beat::at(event, if is_output { Beat::TRIPS } else { Beat::TRIP })
             }
             EventKind::Group(GroupEvent::OffsetsCommitted { .. }) => Beat::at(event, 400),
             // By now the markers are in the output and in the offsets topic, so both change in one motion.
@@ -64,7 +64,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             EventKind::Transaction(TransactionEvent::TransactionTimedOut { .. }) => {
                 key(500, "The transaction timed out", Tone::Warn).short("Timeout")
             }
-            EventKind::RecordsRead { .. } => Beat::at(event, 600),
+            EventKind::RecordsRead { .. } => Beat::at(event, Beat::TRIP),
             EventKind::BrokerStarted { .. } | EventKind::Transaction(_) => return None,
             _ => Beat::at(event, 200),
         })

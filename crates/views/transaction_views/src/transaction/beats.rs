@@ -154,14 +154,14 @@ impl Picker<'_> {
                 .contains(&outcome.command)
                 .then(|| Beat::at(event, if outcome.error.is_some() { 500 } else { 250 })),
             EventKind::MessageSent { message } => self.message_beat(event, message),
-            EventKind::BatchAppended { batch, .. } => shown(&batch.partition, 750),
+            EventKind::BatchAppended { batch, .. } => shown(&batch.partition, Beat::TRIP),
             EventKind::DuplicateIgnored { batch, .. } => Some(
                 shown(&batch.partition, 900)?
                     .key_moment(tr!("{partition} ignored a duplicate", partition = batch.partition), Tone::Good)
                     .short(tr!("Duplicate ignored")),
             ),
             EventKind::LogCleaned { partition, .. } => shown(partition, 500),
-            EventKind::RecordsRead { partition, .. } => shown(partition, 650),
+            EventKind::RecordsRead { partition, .. } => shown(partition, Beat::TRIPS),
             EventKind::LeaderLost { partition } => shown(partition, 400),
             EventKind::BrokerStopped { broker, .. } => {
                 Some(Beat::at(event, 600).key_moment(tr!("Broker {broker} went down"), Tone::Warn))

@@ -9,7 +9,7 @@ use parts::frame::{self, Frame};
 use parts::record::{Record, State, VALUE_FROM};
 use parts::{Status, lane};
 use picture::marks::KeyStyle;
-use picture::{Action, Area, Font, Icon, Item, ItemId, Picture, Tone, ViewChange};
+use picture::{Action, Area, Font, Icon, Item, ItemId, Picture, Tone};
 use viewkit::names;
 
 use super::layers::{LESSON_LAYERS, STATE_TOPIC};
@@ -68,10 +68,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let (frame, label) = describe(model);
     let parts = if line.width >= 110.0 { frame.parts(area, line).0 } else { vec![frame.outline(area)] };
     let mut item = Item::new(ID).with_all(parts).named(ID, Tone::Ink).label(label);
-    if model.input.subject.options.opens_cards {
-        let broker = model.log.latest().and_then(|it| it.coordinator);
-        item.click = broker.map(|id| Action::View(ViewChange::Select(ItemId::Broker(id).to_string())));
-    }
+    item.click = card(model);
     picture.add(item);
     if has_log(model) {
         draw_log(picture, model, below.inset(-4.0, 0.0).split_bottom(3.0, 0.0).1);
@@ -298,4 +295,9 @@ fn details(model: &Model<'_>, entry: &Entry<'_>) -> Vec<String> {
         .map(|words| tr!("{label}: {value}", label = owner, value = words))
         .chain([owner.to_owned()])
         .collect()
+}
+
+/// The action that opens the card of the coordinator's broker.
+pub fn card(model: &Model<'_>) -> Option<Action> {
+    model.input.subject.changes.card(ItemId::Broker(model.log.latest()?.coordinator?))
 }

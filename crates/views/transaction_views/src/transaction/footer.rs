@@ -47,7 +47,7 @@ fn is_own(name: &str) -> bool {
 pub fn is_needed(model: &Model<'_>) -> bool {
     let subject = model.input.subject;
     subject.named.iter().any(|name| is_own(name))
-        || (subject.options.opens_cards && coordinator::is_shown(model))
+        || (subject.changes.card(coordinator::ID).is_some() && coordinator::is_shown(model))
         || ["coordinator-log", "rates"].iter().any(|it| subject.names_layer(it))
 }
 

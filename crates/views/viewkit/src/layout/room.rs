@@ -1,6 +1,8 @@
 //! The rule by which every picture fills its stage: it is magnified as far as it still fits, and gets no more detail.
 //! What is left over goes to the view, which spreads its rows.
 
+use std::cell::LazyCell;
+
 use picture::Size;
 
 use crate::{Subject, buttons};
@@ -61,17 +63,27 @@ impl Stage {
 
     /// Chooses the largest factor at which the picture still fits.
     pub fn fit(self, subject: &Subject, probe: &dyn Probe) -> Room {
-        let plain = Room::new(self.size, 1.0);
         let width_min = if buttons::has_any(subject) && !self.is_slide { WIDTH_WITH_BUTTONS } else { COLUMN.width };
         let limit = FACTOR_MAX * (self.size.width / SCREEN_WIDTH).max(1.0);
         let least = if self.is_slide { 1.0 + FACTOR_STEP } else { PAGE_FACTOR_MIN };
-        let steps = (limit.min(self.size.width / width_min) / FACTOR_STEP) as u32;
+        self.largest(least, limit.min(self.size.width / width_min), probe)
+    }
+
+    /// After a panel has taken a part of the stage, keeps as much of the factor as the rest allows.
+    pub fn fit_beside_panel(self, factor: f32, probe: &dyn Probe) -> Room {
+        self.largest(1.0 + FACTOR_STEP, factor.min(self.size.width / COLUMN.width), probe)
+    }
+
+    fn largest(self, least: f32, most: f32, probe: &dyn Probe) -> Room {
+        let plain = Room::new(self.size, 1.0);
+        let steps = (most / FACTOR_STEP) as u32;
         let factors = (0..=steps).rev().map(|step| step as f32 * FACTOR_STEP).take_while(|factor| *factor >= least);
-        let enlarged = factors.map(|factor| Room::new(self.size, factor)).find(|room| room.fits(probe));
+        let mut fitting = factors.map(|factor| Room::new(self.size, factor)).filter(|room| room.fits(probe));
 
         // A view that cannot show everything may ask for less height than it could use. No size is worth a thing that
         // the picture would have shown.
-        enlarged.filter(|room| probe.losses(room) <= probe.losses(&plain)).unwrap_or(plain)
+        let plain_losses = LazyCell::new(|| probe.losses(&plain));
+        fitting.find(|room| probe.losses(room) <= *plain_losses).unwrap_or(plain.clone())
     }
 }
 
@@ -100,6 +112,13 @@ mod tests {
     fn a_picture_grows_as_far_as_it_fits() {
         let sizes = [(1_900.0, 700.0), (1_900.0, 760.0), (1_900.0, 2_000.0), (2_100.0, 2_000.0), (1_340.0, 2_000.0)];
         assert_eq!(sizes.map(|(width, height)| factor(width, height, &Rows(0.0))), [1.0, 1.25, 1.375, 1.5, 1.0]);
+    }
+
+    #[test]
+    fn a_panel_takes_only_the_magnification_that_it_must() {
+        let stage = Stage { size: Size::new(1_518.0, 892.0), is_slide: false };
+        assert_eq!(stage.fit_beside_panel(1.375, &Rows(0.0)).factor, 1.375);
+        assert_eq!(stage.fit_beside_panel(1.375, &Rows(1_300.0)).factor, 1.125);
     }
 
     #[test]

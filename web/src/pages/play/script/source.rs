@@ -55,7 +55,7 @@ pub fn Source(ScriptProps { playground, check, .. }: &ScriptProps) -> Html {
                     if text.len() > COLORED_BYTES_MAX {
                         <div>{ text }{ " " }</div>
                     } else {
-                        <Lines playground={playground.clone()} {text} problems={found.clone()} {written} is_live={check.is_none()} />
+                        <Lines playground={playground.clone()} {text} problems={found.clone()} {written} is_editable={check.is_none()} />
                     }
                 </div>
                 <textarea ref={area} {oninput} aria-label="Figure text" aria-describedby="script-problems" aria-invalid={has_error.to_string()}
@@ -97,11 +97,11 @@ struct LinesProps {
     problems: Vec<Diagnostic>,
     written: Option<usize>,
     /// Whether the live simulation is shown. If so, the editor marks the current time in the script.
-    is_live: bool,
+    is_editable: bool,
 }
 
 #[component]
-fn Lines(LinesProps { playground, text, problems, written, is_live }: &LinesProps) -> Html {
+fn Lines(LinesProps { playground, text, problems, written, is_editable }: &LinesProps) -> Html {
     let now = use_selector(playground, Rate::Table, |it| it.read(|_, player| player.now().0));
     let times = use_memo(text.clone(), |text| editing::line_times(text));
     let last_past = times.iter().position(|time| *time > now).unwrap_or_else(|| text.trim_end().split('\n').count());
@@ -110,14 +110,14 @@ fn Lines(LinesProps { playground, text, problems, written, is_live }: &LinesProp
         let problems = Vec::from_iter(problems.iter().filter(|problem| problem.line == Some(index + 1)).cloned());
         let class = classes!(
             (*written == Some(index + 1)).then_some("written"),
-            (*is_live && times[index] > now).then_some("later")
+            (*is_editable && times[index] > now).then_some("later")
         );
         // Without keys, Yew matches old and new rows starting from the last row. Adding a line would then redraw all
         // rows.
         html! {
             <div key={index} {class} data-problem={problems.first().map(severity)}>
                 <Colored line={line.to_owned()} names_view={first == Some(index)} problems={problems.clone()} />
-                if *is_live && index + 1 == last_past { <span class="script-now"><span>{ format!("Now, {}", units::clock(now, 1)) }</span></span> }
+                if *is_editable && index + 1 == last_past { <span class="script-now"><span>{ format!("Now, {}", units::clock(now, 1)) }</span></span> }
             </div>
         }
     };

@@ -30,6 +30,8 @@ pub struct Film {
     pub presses: Vec<usize>,
     /// The index of the first frame after each keyframe that playback has reached.
     pub keyframes: Vec<usize>,
+    /// For each frame, whether it is played at a pace that skips quiet periods.
+    pub is_skipping: Vec<bool>,
 }
 
 impl Film {
@@ -44,8 +46,15 @@ impl Film {
             player.set_mode(PaceMode::Live);
         }
         player.set_stage(Stage { size: setup.size, is_slide: false });
-        let mut film =
-            Film { runner, player, stage: setup.size, frames: Vec::new(), presses: Vec::new(), keyframes: Vec::new() };
+        let mut film = Film {
+            runner,
+            player,
+            stage: setup.size,
+            frames: Vec::new(),
+            presses: Vec::new(),
+            keyframes: Vec::new(),
+            is_skipping: Vec::new(),
+        };
         film.begin_at(start);
         film
     }
@@ -107,11 +116,13 @@ impl Film {
         self.frames.clear();
         self.presses.clear();
         self.keyframes.clear();
+        self.is_skipping.clear();
         self.shoot();
     }
 
     fn shoot(&mut self) {
         let size = self.player.room().map_or(self.stage, |room| room.size);
         self.frames.push(self.player.picture(size).expect("every view is linked"));
+        self.is_skipping.push(self.player.is_playing() && self.player.mode() == PaceMode::Elastic);
     }
 }

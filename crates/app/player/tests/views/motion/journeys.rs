@@ -28,7 +28,7 @@ fn says(item: &Item, words: &str) -> bool {
 #[test]
 fn a_record_lands_in_a_slot_that_holds_still_even_if_its_log_scrolls() {
     for stage in STAGES {
-        let film = film(stage, "seek +100000ms\nplay +6000ms");
+        let film = film(stage, "seek +100000ms\nplay +8000ms");
         let trips = trips::find(&film.frames);
         let landings = Vec::from_iter(deliveries(&trips, "record:").filter(|trip| trip.last().parent.is_some()));
         assert!(landings.len() >= 2, "{stage}");
@@ -85,7 +85,7 @@ fn a_partition_stays_with_its_old_owner_until_it_travels_whole_to_the_new_one() 
         let trips = trips::find(&film.frames);
         let arrivals = trips.iter().filter(|trip| trip.id() == "tile:shipping:orders-2");
         let arrival = arrivals.max_by_key(|trip| trip.start).expect("the partition moves");
-        let owners = [arrival.steps[0], arrival.last()].map(|tag| tag.parent.as_deref());
+        let owners = [arrival.first_parent(), arrival.last().parent.as_deref()];
         assert_eq!(owners, [Some("consumer:A"), Some("consumer:B")], "{stage}");
         assert!(arrival.steps.iter().all(|tag| says(tag, "P2") && tag.opacity == 1.0), "{stage}");
     }

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use picture::{Area, Item, Picture, Point, Shape};
 
 use super::film::Film;
+use super::pace;
 use super::trips::{self, Trip};
 
 /// An item this close to its destination has landed.
@@ -29,7 +30,7 @@ impl fmt::Display for Breach {
 }
 
 /// The frame in which a rule is first broken, and how.
-type Finding = Option<(usize, String)>;
+pub type Finding = Option<(usize, String)>;
 
 /// Returns the first breach of each rule.
 pub fn check(film: &Film) -> Vec<Breach> {
@@ -45,8 +46,12 @@ pub fn check(film: &Film) -> Vec<Breach> {
         ("A thing rests on text", text_on_text(frames)),
         (
             "Text shows through a traveling thing",
-            trips.iter().filter(|_| has_free_paths).find_map(|it| crossing(it, frames)),
+            trips.iter().filter(|it| has_free_paths || pace::is_record(it)).find_map(|it| crossing(it, frames)),
         ),
+        ("A trip is too short", pace::whole(&trips, film).find_map(pace::hasty)),
+        ("A thing travels at less than its size", pace::whole(&trips, film).find_map(pace::shrunken)),
+        ("The subject of a movement dims", pace::whole(&trips, film).find_map(|trip| pace::dimmed(trip, film))),
+        ("The picture stands still", pace::standstill(film)),
         ("A card resizes abruptly", abrupt_resize(frames)),
     ];
     let breach = |(rule, finding): (_, Finding)| finding.map(|(frame, detail)| Breach { rule, frame, detail });
@@ -163,6 +168,11 @@ fn lines(item: &Item) -> Vec<(String, Area)> {
     texts.map(line).filter(|(words, _)| !words.trim().is_empty()).collect()
 }
 
+/// Whether a thing that waits for its turn covers a whole line.
+fn hides(item: &Item, line: Area) -> bool {
+    item.floats && item.opacity > 0.99 && item.parts[0].fill.is_some() && item.body().is_some_and(|it| it.holds(line))
+}
+
 /// Two texts that stay where they are never overlap, not even while one of them fades.
 fn text_on_text(frames: &[Rc<Picture>]) -> Finding {
     frames.windows(3).enumerate().find_map(|(index, window)| {
@@ -188,7 +198,10 @@ fn text_on_text(frames: &[Rc<Picture>]) -> Finding {
         resting.iter().filter(|(item, _)| item.is_moving).find_map(|(item, own)| {
             let others = resting.iter().filter(|(other, _)| other.id != item.id);
             let mut other_lines = others.flat_map(|(other, lines)| lines.iter().map(move |line| (other, line)));
-            let (other, (words, _)) = other_lines.find(|(_, (_, area))| own.iter().any(|it| it.1.overlaps(*area)))?;
+            let collide = |other: &Item, theirs: Area| {
+                own.iter().any(|(_, line)| line.overlaps(theirs) && !hides(other, *line) && !hides(item, theirs))
+            };
+            let (other, (words, _)) = other_lines.find(|(other, (_, area))| collide(other, *area))?;
             Some((index + 1, format!("{} on {words:?} of {}", item.id, other.id)))
         })
     })

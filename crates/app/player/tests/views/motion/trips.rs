@@ -16,6 +16,8 @@ pub struct Trip<'a> {
     pub steps: Vec<&'a Item>,
     /// Whether the item was missing from the frame before.
     pub is_entrance: bool,
+    /// Its parent before it set out. It has its new one as soon as it does, even before it has visibly moved.
+    first_parent: Option<&'a str>,
 }
 
 impl<'a> Trip<'a> {
@@ -43,7 +45,15 @@ impl<'a> Trip<'a> {
 
     /// Whether the item is delivered somewhere, and does not just shift with its surroundings.
     pub fn is_delivery(&self) -> bool {
-        self.last().motion.from.is_some() && (self.is_entrance || self.steps[0].parent != self.last().parent)
+        self.last().motion.from.is_some() && (self.is_entrance || self.changes_parent())
+    }
+
+    pub fn changes_parent(&self) -> bool {
+        self.first_parent != self.last().parent.as_deref()
+    }
+
+    pub fn first_parent(&self) -> Option<&'a str> {
+        self.first_parent
     }
 }
 
@@ -66,7 +76,10 @@ pub fn find(frames: &[Rc<Picture>]) -> Vec<Trip<'_>> {
         for (id, item) in items[index].iter().filter(|_| is_comparable) {
             let Some(before) = items[index - 1].get(id).filter(|before| has_moved(before, item)) else { continue };
             let is_entrance = index >= 2 && !items[index - 2].contains_key(id);
-            let mut trip = under_way.remove(id).unwrap_or(Trip { start: index - 1, steps: vec![before], is_entrance });
+            let resting = items[index.saturating_sub(3)].get(id).filter(|it| !has_moved(it, before)).unwrap_or(before);
+            let first_parent = resting.parent.as_deref();
+            let begun = Trip { start: index - 1, steps: vec![before], is_entrance, first_parent };
+            let mut trip = under_way.remove(id).unwrap_or(begun);
             trip.steps.push(item);
 
             // A keyframe ends a trip, even if the next one follows at once.

@@ -7,7 +7,8 @@ use super::names::Names;
 use super::play::{self, Stop};
 use super::screen::{Breach, Screen};
 use super::{
-    blocking, cut_text, durations, marks, outcome, ownership, polling, repeats, room, split_keys, subject, written,
+    blocking, cut_text, durations, marks, outcome, ownership, polling, repeats, room, split_keys, subject, word_count,
+    written,
 };
 
 type Check = fn(&Screen<'_>) -> Vec<Breach>;
@@ -39,8 +40,9 @@ pub fn of(case: &str) -> Option<Faults> {
         }
         for picture in &stop.pictures {
             let screens = Screen::all(stop, picture);
-            let breaches =
-                screens.iter().flat_map(|it| CHECKS.map(|check| check(it)).into_iter().chain([names.check(it)]));
+            let breaches = screens.iter().flat_map(|it| {
+                CHECKS.map(|check| check(it)).into_iter().chain([names.check(it), word_count::check(case, it)])
+            });
             let cut = screens.iter().filter(|_| stop.is_result).flat_map(cut_text::check);
             let of_room = [room::check_folding(stop, picture), room::check_buttons(stop, picture)].concat();
             for (rule, example) in breaches.flatten().chain(cut).chain(of_room).chain(changed_headline(stop, picture)) {

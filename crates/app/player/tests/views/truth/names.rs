@@ -77,7 +77,9 @@ impl Names {
         };
         let find = |is_wanted: &dyn Fn(&str) -> bool| {
             let has_frame = |id: &str| {
-                ["partition:", "tile:", "awaited:", "was:", "left:", "due:"].iter().any(|kind| id.starts_with(kind))
+                ["partition:", "tile:", "lost:", "awaited:", "was:", "left:", "due:"]
+                    .iter()
+                    .any(|kind| id.starts_with(kind))
             };
             let is_tag = |item: &Item| {
                 matches!(screen.view, "topic" | "overview" | "transaction" | "pipeline" | "group" | "producer")

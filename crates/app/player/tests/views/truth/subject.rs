@@ -59,14 +59,8 @@ impl Kind {
             Kind::Broker if screen.view == "replication" => {
                 partitions(screen, state).iter().flat_map(|(_, it)| &it.replicas).map(u32::to_string).collect()
             }
-            // The playground leaves out the brokers of its smallest system while all of them run.
-            Kind::Broker
-                if screen.view == "overview"
-                    && screen.subject.options.opens_cards
-                    && is_smallest_and_healthy(state) =>
-            {
-                BTreeSet::new()
-            }
+            // The overview leaves out the brokers of the smallest system while all of them run.
+            Kind::Broker if screen.view == "overview" && is_smallest_and_healthy(state) => BTreeSet::new(),
             Kind::Broker => state.snapshot.brokers.iter().map(|broker| broker.id.to_string()).collect(),
             Kind::Topic => state.topics().map(|topic| topic.name.to_string()).collect(),
             Kind::Partition => partitions(screen, state).into_iter().map(|(name, _)| name).collect(),
