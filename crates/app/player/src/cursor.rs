@@ -307,7 +307,7 @@ impl Cursor {
 
         // A key moment is also announced, and the picture at a stop may have to be read.
         let is_only_seen = next.key_moment.is_none() && (next.is_wait || !next.is_stop);
-        if self.animation.keeps_real_time || !is_only_seen {
+        let idle = if !is_only_seen || next.is_tick {
             0
         } else if tween.is_still() {
             next.micros
@@ -315,7 +315,11 @@ impl Cursor {
             next.micros.saturating_sub(FADING)
         } else {
             0
-        }
+        };
+
+        // A live run never gets ahead of the real time.
+        let kept = if self.animation.keeps_real_time { next.position.time.since(self.from.0.time).0 } else { 0 };
+        idle.min(next.micros.saturating_sub(kept))
     }
 
     /// The picture at the playhead. With reduced motion it is always a resting one.

@@ -5,7 +5,9 @@
 use picture::{Action, ItemId, ViewChange};
 
 use crate::click;
-use crate::input::TARGET_SEPARATOR;
+
+/// What stands between the name and the target of a [live setting](crate::live).
+pub(crate) const TARGET_SEPARATOR: char = '@';
 
 /// How a change reaches the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,7 +24,7 @@ impl Changes {
     pub fn setting(self, plain: &str, target: &ItemId) -> String {
         match self {
             Changes::FromStart => plain.to_owned(),
-            Changes::FromNow => crate::live::name(plain, target),
+            Changes::FromNow => format!("{plain}{TARGET_SEPARATOR}{target}"),
         }
     }
 

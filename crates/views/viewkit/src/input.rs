@@ -16,16 +16,13 @@ use run_stats::RunStats;
 
 use crate::archive::Archive;
 use crate::board::BoardState;
-use crate::changes::Changes;
+use crate::changes::{Changes, TARGET_SEPARATOR};
 use crate::key_styles::KeyStyles;
 use crate::leeway::Leeway;
 use crate::options::{HEADLINE, Options};
 use crate::path::Path;
 use crate::sample::Sample;
 use crate::split_keys::SplitKeys;
-
-/// What stands between the name and the target of a [live setting](crate::live).
-pub(crate) const TARGET_SEPARATOR: char = '@';
 
 /// Returns a setting's name without its target.
 pub fn plain_setting(setting: &str) -> &str {
@@ -221,7 +218,7 @@ impl Subject {
     pub fn broker_titles(&self, id: u32) -> [String; 2] {
         match self.broker_label(id) {
             Some(label) => [format!("{label} ({id})"), label.to_owned()],
-            None => [tr!("Broker {broker}", broker = id), format!("B{id}")],
+            None => [tr!("Broker {broker}", broker = id), id.to_string()],
         }
     }
 

@@ -10,7 +10,7 @@ use moves::actions::{self, State};
 use moves::variation;
 use picture::{Action, Control, ItemId};
 
-use crate::input::TARGET_SEPARATOR;
+use crate::changes::{Changes, TARGET_SEPARATOR};
 pub use crate::input::plain_setting as plain;
 use crate::{Find, Input};
 
@@ -19,7 +19,7 @@ const CLIENTS_READ_MAX: usize = 8;
 
 /// Returns the name of a live setting.
 pub fn name(setting: &str, target: &ItemId) -> String {
-    format!("{setting}{TARGET_SEPARATOR}{target}")
+    Changes::FromNow.setting(setting, target)
 }
 
 /// Splits a live setting into its plain name and its target. Returns `None` for a plain setting.

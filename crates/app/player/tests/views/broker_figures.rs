@@ -51,7 +51,7 @@ fn retention_shows_what_has_left_the_disk_and_measures_like_its_limit() {
 #[test]
 fn a_leader_names_the_followers_that_it_waits_for() {
     let picture = in_column("replication at=5s / 2s broker-2,broker-3 pause-fetching / 3s p send t a");
-    assert!(has_words(&picture, "From 2 and 3"));
+    assert!(has_words(&picture, "From B2 and B3"));
 }
 
 #[test]

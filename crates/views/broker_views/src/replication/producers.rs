@@ -2,6 +2,7 @@
 
 use analysis::replication::writes;
 use audit::Harm;
+use engine::Command;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use messages::{grouped, tr, trn};
 use moves::actions::Verb;
@@ -23,6 +24,8 @@ use crate::{buttons, clients};
 
 /// In a steady stream, a wait shorter than this many microseconds is not worth a mention.
 const WAIT_MIN: u64 = 500_000;
+/// For how many microseconds a status confirms a press.
+const CONFIRMED: u64 = 1_000_000;
 /// How many of its latest records a producer shows.
 const HELD_MAX: usize = 4;
 /// The most producers in one picture.
@@ -231,6 +234,9 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot) -> (Status, String) 
         (_, ProducerState::Closed) => return (worded(Tone::Dim, &[tr!("Stopped")]), total),
         _ => {}
     }
+    if let Some(word) = confirmation(model, &producer.name) {
+        return (worded(Tone::Accent, &[word]), total);
+    }
 
     // Count the records for this partition that have not been acknowledged yet.
     let partition = &model.survey.partition;
@@ -280,4 +286,16 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot) -> (Status, String) 
             if pending > 0 { waiting } else { acknowledgment(producer).to_owned() },
         ),
     }
+}
+
+/// Confirms that the user has just stopped or resumed a producer's stream, which changes nothing else at once.
+fn confirmation(model: &Model<'_>, name: &str) -> Option<&'static str> {
+    let input = model.input;
+    let recent = input.run().past.iter().rev().take_while(|event| input.now.0 < event.moment.time.0 + CONFIRMED);
+    let word = recent.filter_map(events::command).find_map(|command| match command {
+        Command::SetWorkload { producer, workload: None } if producer == name => Some(tr!("Stopped")),
+        Command::ResumeWorkload { producer } if producer == name => Some(tr!("Sending")),
+        _ => None,
+    });
+    word.filter(|_| input.subject.may_adjust("commands"))
 }

@@ -49,8 +49,7 @@ fn broker(model: &Model<'_>, replica: &Replica<'_>) -> Topic {
         false if input.subject.selection.as_ref() == Some(&id) => (frame::State::Selected, Icon::Server),
         false => (frame::State::Plain, Icon::Server),
     };
-    let frame =
-        Frame { title: input.subject.broker_titles(replica.id).into(), note: Some(note), icon: Some(icon), state };
+    let frame = Frame { title: titles(input.subject, replica.id), note: Some(note), icon: Some(icon), state };
     let offers = Offers::of(input, |state| actions::broker(state, replica.id));
     let title = tr!("Broker {broker}", broker = replica.id);
     let choices = [&KILL[..], pause_choices(replica)].into_iter().filter(|choices| buttons::are_listed(input, choices));
@@ -161,4 +160,10 @@ pub fn share_columns(model: &Model<'_>, topics: &mut [Topic]) {
 /// Whether a broker leads at any time of the run.
 pub fn ever_leads(model: &Model<'_>, replica: &Replica<'_>) -> bool {
     replica.is_leader || model.survey.events.iter().any(|event| leader_after(event) == Some(Some(replica.id)))
+}
+
+/// A bare number in a title would be mistaken for an offset.
+fn titles(subject: &viewkit::Subject, broker: u32) -> Vec<String> {
+    let [long, short] = subject.broker_titles(broker);
+    vec![long, if subject.broker_label(broker).is_some() { short } else { format!("B{broker}") }]
 }

@@ -50,6 +50,14 @@ fn second_of(event: &Event) -> u64 {
     event.moment.time.0 / 1_000_000
 }
 
+fn has_several_records(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::BatchAppended { batch, .. } => batch.records.len() > 1,
+        EventKind::RecordsRead { records, .. } => records.len() > 1,
+        _ => false,
+    }
+}
+
 /// What has been seen so far, to tell changes from repeats.
 #[derive(Default)]
 struct Seen<'a> {
@@ -104,10 +112,10 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
             current = Some((time, motion));
         }
         let millis = match motion {
-            Motion::Change => Beat::CHANGE,
-            Motion::Hash | Motion::Request => Beat::TRIP,
-            Motion::Revoke => 600,
-            Motion::Write | Motion::Read | Motion::Marker | Motion::Jump => Beat::TRIPS,
+            Motion::Change | Motion::Revoke => Beat::CHANGE,
+            Motion::Write | Motion::Read if is_joined || has_several_records(event) => Beat::TRIPS,
+            Motion::Hash | Motion::Write | Motion::Read | Motion::Request => Beat::TRIP,
+            Motion::Marker | Motion::Jump => Beat::TRIPS,
             Motion::Assign => HANDOVER_MILLIS,
         };
         beats.push(Beat { key_moment, ..Beat::at(event, millis).joined(is_joined) });

@@ -12,7 +12,7 @@ use super::case::Setup;
 use crate::support::mentions;
 
 const RESPONSE_MICROS: u64 = 300_000;
-const FRAME_MICROS: u64 = 20_000;
+const RESPONSE_FRAMES: u64 = 10;
 /// Every transition between two pictures has ended after this long.
 const SETTLE_MICROS: u64 = 1_000_000;
 
@@ -126,11 +126,12 @@ pub fn scenario(name: &str) -> (Scenario, Time) {
 }
 
 fn after(player: &mut Player, size: Size, micros: u64) -> Rc<Picture> {
-    // The first frame of a motion shows the player whether any of it can be skipped.
-    player.picture(size);
-    player.tick(FRAME_MICROS.min(micros));
-    player.picture(size);
-    player.tick(micros.saturating_sub(FRAME_MICROS));
+    // The player skips what its frames show to be idle, so the time of a response passes in frames.
+    let frames = if micros == RESPONSE_MICROS { RESPONSE_FRAMES } else { 1 };
+    for _ in 0..frames {
+        player.picture(size);
+        player.tick(micros / frames);
+    }
     player.picture(size).expect("the view is loaded")
 }
 
