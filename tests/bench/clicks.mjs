@@ -37,7 +37,7 @@ async function clickTime(link, lastLine) {
   page.setDefaultTimeout(180_000);
   await page.goto(`${server.base}#/s/${link}`);
   // The reference has tabs for some views, and the script's button in the bar.
-  const [views, tab] = [page.locator(".play-views select"), page.locator(".view-tabs [data-tab=overview]")];
+  const [views, tab] = [page.locator(VIEW_LIST), page.locator(".view-tabs [data-tab=overview]")];
   await views.waitFor();
   await ((await tab.isVisible()) ? tab.click() : views.selectOption("overview"));
   await page.getByLabel("More tools").click();

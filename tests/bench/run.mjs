@@ -8,6 +8,7 @@ import { launch } from "../browser/chromium.mjs";
 import { compare, median } from "./compare.mjs";
 import { LESSONS, MORE_LESSONS, frameTimes, lessonTimes, tabTime } from "./frames.mjs";
 import { serveSites } from "./sites.mjs";
+import { VIEW_LIST } from "./uses.mjs";
 
 const sites = await serveSites();
 const [ownBase] = sites.bases;
@@ -73,7 +74,7 @@ async function play(base, scenario, view, { speed, start = 0 } = {}) {
   await page.reload();
   await page.locator("#loading").waitFor({ state: "detached" });
   const tab = page.locator(`.view-tabs [data-tab=${view.toLowerCase()}]`);
-  const more = page.locator(".play-views select");
+  const more = page.locator(VIEW_LIST);
   await more.waitFor();
   await ((await tab.isVisible()) ? tab.click() : more.selectOption(view.toLowerCase()));
   // The reference has tabs for some views, and a time bar that does not fold.

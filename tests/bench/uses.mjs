@@ -3,6 +3,8 @@
 //
 // Elements are found by CSS selectors, because a search by role is a long task of its own.
 const LIVE = ".figure[data-view] [role=treeitem]";
+/** The playground's list of views, and that of a lesson or of the reference build. */
+export const VIEW_LIST = ":is(.play-views, .more-views) select";
 /** Long enough for a lesson to prepare its next step. */
 const READING_MS = 1_500;
 
@@ -17,9 +19,10 @@ async function changeViews(page, mark) {
     await page.locator(`.figure[data-view=${title.toLowerCase()}] .picture-svg text`).first().waitFor({ state: "attached" });
     await page.waitForTimeout(500);
   };
-  const more = page.locator(".play-views select");
-  for (const label of await more.locator("option:not([value=''])").allTextContents()) {
-    await show(label.replace(/ view$/, ""), () => more.selectOption({ label }));
+  const more = page.locator(VIEW_LIST);
+  for (const option of await more.locator("option:not([value=''])").all()) {
+    const view = await option.getAttribute("value");
+    await show(view, () => more.selectOption(view));
   }
   for (const tab of await page.locator(".view-tabs button").all()) {
     await show(await tab.getAttribute("data-tab"), () => tab.click());
@@ -53,7 +56,7 @@ async function watchAndPress(page, mark, seconds, names) {
     await page.waitForTimeout(pauseMs);
     await mark(`"${name}"`);
     const byText = page.locator(".picture-control button", { hasText: name });
-    const button = page.locator(`.picture-control button[aria-label^="${name}"]`).or(byText).first();
+    const button = page.locator(`.picture-control button[aria-label^="${name}" i]`).or(byText).first();
     // A button may travel with its card, and a visitor does not wait for it to hold still.
     await button.click({ force: true });
   }
