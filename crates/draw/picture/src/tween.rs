@@ -108,6 +108,10 @@ impl Tween {
         let timing = Timing::within(staging.millis);
         let mut changes = Tween::pair(&from, &to);
         turns::keep_sample(&mut changes, timing);
+
+        // What is on its way passes over everything else.
+        let (deliveries, mut changes): (Vec<_>, Vec<_>) = changes.into_iter().partition(Change::is_delivery);
+        changes.extend(deliveries);
         let schedule = Schedule::new(&changes, timing);
         if staging.dims_the_rest {
             spotlight::dim_the_rest(&mut changes);

@@ -266,11 +266,11 @@ impl<'a> Crowd<'a> {
         height
     }
 
-    /// A client without a frame or a card around it looks centered only if its avatar is.
+    /// A client without a frame, a card or buttons looks centered only if its avatar is.
     fn center_lone_avatar(&mut self) {
         let ([only], None) = (&mut self.clients[..], self.note) else { return };
         let block = &mut only.block;
-        if only.frame.is_none() && !block.is_card {
+        if only.frame.is_none() && !block.is_card && block.buttons.is_empty() {
             let shift = (self.area.center().x - block.center.x).min(self.area.right() - block.area.right());
             block.shift(shift.max(0.0), 0.0);
         }

@@ -1,12 +1,15 @@
 //! The picture of groups whose topics get records: the lanes on the left, and a wire from each to its owner.
 
+use std::rc::Rc;
+
 use parts::record::State;
 use parts::wire::Look;
 use parts::{Face, client, tag};
-use picture::{Item, ItemId, Picture, Size};
+use picture::marks::KeyStyle;
+use picture::{Item, ItemId, Part, Picture, Shape, Size, Tone};
 use viewkit::logs::{self, RecordIds};
 use viewkit::{Input, names};
-use world::{Connection, Group, Offsets, Plan, Tiles, Wire, World};
+use world::{Connection, Content, Entry, Group, Offsets, Plan, Tiles, Wire, World};
 
 use super::model::Model;
 use super::{SEPARATED, TURNS, is_named, lanes, members, result, tags};
@@ -58,17 +61,36 @@ pub fn draw(input: &Input<'_>, models: &[Model<'_>], size: Size) -> Option<Pictu
     let mut ids = RecordIds::default();
     let logs = Vec::from_iter(topics.iter().map(|topic| Vec::from_iter(topic.lanes())));
     plan.draw_records(&mut drawn, &mut |lane, offset| {
-        let has_moved = lane.lane.marks.iter().any(|mark| mark.bookmark.tone == picture::Tone::Accent);
+        let has_moved = lane.lane.marks.iter().any(|mark| mark.bookmark.tone == Tone::Accent);
         let usual = if has_moves && !has_moved { State::Pale } else { State::Settled };
         let mut entry = lanes::entry(input.run(), &logs[lane.topic][lane.key.1 as usize], offset, usual, &mut ids);
 
         // They do so as the tags set out. A record that has just been written still waits for the end of its motion.
         entry.item.motion.is_cause = usual == State::Pale && is_handover;
+        if lane.lane.marks.iter().map(|mark| mark.offset).min().is_some_and(|first_unread| offset < first_unread) {
+            pale_if_keyless(&mut entry);
+        }
         entry
     });
     let mut picture = Picture::new(input.size);
+
+    // These tiles have no words, and every frame copies each of them while its log scrolls.
+    let is_blank = |part: &Part| matches!(&part.shape, Shape::Text(text) if text.content().is_empty());
+    for tile in drawn.items.iter_mut().filter(|item| item.record.is_some()) {
+        Rc::make_mut(tile).parts.retain(|part| !is_blank(part));
+    }
     picture.insert(drawn, picture::point(-MARGIN, 0.0));
     Some(picture)
+}
+
+/// Records without a key all look alike, so those that have been read step back from those that wait.
+fn pale_if_keyless(entry: &mut Entry) {
+    if let Content::Record(tile) = &mut entry.content
+        && tile.style == KeyStyle::KEYLESS
+        && tile.state == State::Settled
+    {
+        tile.state = State::Pale;
+    }
 }
 
 fn is_handing_over(model: &Model<'_>) -> bool {
