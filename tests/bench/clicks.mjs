@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 
 import { launch } from "../browser/chromium.mjs";
 import { serveSite } from "../browser/server.mjs";
+import { VIEW_LIST } from "./uses.mjs";
 import { setting } from "../node/setting.mjs";
 import { median, print } from "./compare.mjs";
 
