@@ -50,6 +50,10 @@ fn second_of(event: &Event) -> u64 {
     event.moment.time.0 / 1_000_000
 }
 
+fn moves_tags(event: &Event) -> bool {
+    matches!(event.kind, EventKind::Group(GroupEvent::AssignmentChanged { .. }) | EventKind::LeaderElected { .. })
+}
+
 fn has_several_records(event: &Event) -> bool {
     match &event.kind {
         EventKind::BatchAppended { batch, .. } => batch.records.len() > 1,
@@ -250,9 +254,7 @@ impl<'a> Seen<'a> {
             }
             // What exists from the start is in the first picture.
             _ if time == 0 => None,
-            EventKind::Group(GroupEvent::AssignmentChanged { .. }) | EventKind::LeaderElected { .. } => {
-                Some((Motion::Assign, milestones::of_event(event, trace)))
-            }
+            _ if moves_tags(event) => Some((Motion::Assign, milestones::of_event(event, trace))),
             _ => Some((Motion::Change, milestones::of_event(event, trace))),
         }
     }

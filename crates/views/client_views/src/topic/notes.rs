@@ -91,6 +91,12 @@ fn draw_request(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>, known
     let area = Area::around(broker.at(0.5, 0.0).offset(0.0, -4.0), marks::pill_width(word, font_size::SMALL), 16.0);
     let way = plan.way_to_broker(start, area.center());
     let request = Item::new(&id).with_all(marks::pill(area, word, font_size::SMALL, Tone::Accent, true));
-    picture.add(Item::new(format!("{id}:wire")).with(wire::part(way.clone(), Look::Accented, false)).cause());
+    let line = Item::new(format!("{id}:wire")).with(wire::part(way.clone(), Look::Accented, false)).cause();
+
+    // The request has no key, so its wire passes behind the producer's dial.
+    match picture.items.iter().position(|item| item.id.starts_with("hash:")) {
+        Some(first_dial) => picture.items.insert(first_dial, line.into()),
+        None => picture.add(line),
+    }
     picture.add(request.enters_from(way[0]).via(&way[1..way.len() - 1]).floating());
 }
