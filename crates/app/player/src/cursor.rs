@@ -339,7 +339,7 @@ impl Cursor {
         if is_new {
             self.idle_until = self.idle_time(&tween, &from);
         }
-        let mut frame = tween.at(share);
+        let mut frame = tween.without_controls(share);
         self.tween = Some(tween);
         // A button must not offer what only the next state allows.
         frame.controls = if share < ARRIVAL {
@@ -355,7 +355,7 @@ impl Cursor {
 
 /// Whether nothing travels, grows or counts, so that the picture is still the same halfway through a motion.
 fn only_fades(tween: &Tween, from: &Picture) -> bool {
-    let mut halfway = tween.at(0.5);
+    let mut halfway = tween.without_controls(0.5);
     headline::copy(from, &mut halfway);
     let earlier = ordering::map(from.items.iter().map(|item| (item.id.as_str(), item)));
     halfway.items.iter().all(|item| earlier.get(item.id.as_str()).is_some_and(|old| old.looks_like(item)))

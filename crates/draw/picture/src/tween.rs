@@ -185,9 +185,15 @@ impl Tween {
     /// The frame at `share` (0 to 1). Items that do not change are shared with the second picture, so a painter can
     /// skip them by pointer.
     pub fn at(&self, share: f32) -> Picture {
+        let controls = if share <= 0.0 { &self.from.controls } else { &self.to.controls };
+        Picture { controls: controls.clone(), ..self.without_controls(share) }
+    }
+
+    /// The same for a caller that places the controls itself, which saves copying their menus.
+    pub fn without_controls(&self, share: f32) -> Picture {
         let Tween { from, to, changes, schedule } = self;
         if share <= 0.0 || share >= 1.0 {
-            return Picture::clone(if share <= 0.0 { from } else { to });
+            return Picture { controls: Vec::new(), ..Picture::clone(if share <= 0.0 { from } else { to }) };
         }
 
         // Numbers that count up or down have the separators of this language.
@@ -207,7 +213,7 @@ impl Tween {
         Picture {
             size: to.size,
             items,
-            controls: to.controls.clone(),
+            controls: Vec::new(),
             drops: to.drops.clone(),
             legend: to.legend.clone(),
             summary: words.summary.clone(),

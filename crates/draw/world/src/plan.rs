@@ -46,7 +46,7 @@ pub struct Plan<'a> {
 
 impl<'a> Plan<'a> {
     pub fn new(world: &'a World, size: Size) -> Plan<'a> {
-        best_draft(world, size).into_plan()
+        best_draft(world, size).without_spare_width().into_plan()
     }
 
     /// The height that a world needs at a width.

@@ -25,6 +25,8 @@ pub struct World {
     pub tiles: Tiles,
     /// Whether a countdown can have a button, for which each status then leaves room.
     pub has_controls: bool,
+    /// Whether nothing that the reader does can lengthen its logs, so that lanes need not be much longer than those.
+    pub is_final: bool,
     /// Whether a task depends on the buttons of the clients, which then stay however little room there is.
     pub needs_buttons: bool,
     /// Whether a lane rejects a record at any time, which then needs room on its wire.

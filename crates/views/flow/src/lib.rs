@@ -59,6 +59,7 @@ pub fn describe(model: &Model<'_>, ids: &mut RecordIds, is_folded: &dyn Fn(&Log<
         groups,
         brokers: if has_brokers { brokers::all(&model.input, model.layers, &model.topics) } else { Vec::new() },
         has_controls: subject.may_adjust("commands"),
+        is_final: subject.is_final(),
         spares_empty_lanes: model.layers.all_topics,
         is_compared: !subject.titles.is_empty(),
         needs_buttons: viewkit::buttons::are_limited(subject),

@@ -243,6 +243,11 @@ impl Subject {
         self.layers.iter().flatten().any(|name| name == layer)
     }
 
+    /// Whether the picture shows one run that no control can change.
+    pub fn is_final(&self) -> bool {
+        self.adjustable.as_ref().is_some_and(Vec::is_empty) && !self.options.has_switches && self.titles.is_empty()
+    }
+
     /// Whether the view may offer a control for this setting. In the playground, no control may start another run.
     pub fn may_adjust(&self, setting: &str) -> bool {
         let plain = plain_setting(setting);

@@ -42,7 +42,7 @@ impl Landing {
 
     /// The present frame, with the controls and words of the picture that follows.
     pub fn frame(&self, next: &Picture) -> Picture {
-        let items = self.tween.at(self.share).items;
+        let items = self.tween.without_controls(self.share).items;
         let controls = carry_controls(next, self.tween.end(), &items, 1.0);
         let mut frame = Picture { items, controls, ..next.clone() };
         headline::keep_controls_in_step(self.tween.end(), next, &mut frame);
@@ -168,7 +168,7 @@ impl Blend {
         }
 
         let share = self.elapsed as f32 / self.length as f32;
-        let items = Tween::new(Rc::new(from), Rc::new(to)).at(share).items;
+        let items = Tween::new(Rc::new(from), Rc::new(to)).without_controls(share).items;
         let controls = carry_controls(target, &self.from, &items, 1.0 - ease(share));
         let mut frame = Picture { items, controls, ..target.clone() };
 

@@ -24,6 +24,9 @@ const TAG_BESIDE_MAX: f32 = 56.0;
 const TAG_SHARES_MAX: [f32; 2] = [0.15, 0.25];
 /// A picture grows for so many lanes, even if they stay empty.
 const LANES_ALWAYS_WANTED: usize = 8;
+/// A picture with short logs keeps this many free places in its longest one, and at least this width.
+const FREE_PLACES: u64 = 2;
+const NARROWED_WIDTH_MIN: f32 = 1_000.0;
 /// A layout that does not fit at all counts as so many folded things.
 const OVERFLOW: usize = 1_000_000;
 /// Each density of the clients above and below the topics, with the lowest tiles that it is worth.
@@ -44,6 +47,8 @@ const FOLDINGS: [(Density, bool, bool); 5] = [
 pub struct Draft<'a> {
     world: &'a World,
     size: Size,
+    /// The width that it leaves free on each side, besides the margin.
+    inset: f32,
     bands: Vec<Band>,
     /// For each band, its strip, or its columns of clients.
     crowds: Vec<Vec<Crowd<'a>>>,
@@ -61,10 +66,34 @@ pub struct Draft<'a> {
 
 impl<'a> Draft<'a> {
     pub fn new(world: &'a World, size: Size, bands: Vec<Band>) -> Draft<'a> {
+        Draft::inset(world, size, bands, 0.0)
+    }
+
+    /// Shortens lanes that would stay mostly empty, and centers the picture. Everything else keeps its size.
+    pub fn without_spare_width(self) -> Draft<'a> {
+        let inset = self.spare_width().min(self.size.width - NARROWED_WIDTH_MIN) / 2.0;
+        if !self.world.is_final || self.world.tiles.scale.is_some() || inset < SECTION_GAP {
+            return self;
+        }
+        let narrowed = Draft::inset(self.world, self.size, self.bands.clone(), inset.floor());
+        let is_as_good = narrowed.cost() <= self.cost() && narrowed.style.tile == self.style.tile;
+        if is_as_good && narrowed.height() <= self.height() { narrowed } else { self }
+    }
+
+    /// The width of the places that no log will ever use.
+    fn spare_width(&self) -> f32 {
+        let lanes = self.world.topics.iter().flat_map(|topic| &topic.lanes);
+        let longest = lanes.map(|lane| lane.content.final_end).max().unwrap_or(0);
+        let needed = (longest + FREE_PLACES) as f32 * (self.style.tile.width + SECTION_GAP);
+        topics::track_width(self.world, self.style, self.topic_width()) - needed
+    }
+
+    fn inset(world: &'a World, size: Size, bands: Vec<Band>, inset: f32) -> Draft<'a> {
         let with_gap = |height: f32| if height > 0.0 { height + SECTION_GAP } else { 0.0 };
         let mut draft = Draft {
             world,
             size,
+            inset,
             bands,
             crowds: Vec::new(),
             gap: 0.0,
@@ -129,7 +158,7 @@ impl<'a> Draft<'a> {
     }
 
     fn page(&self) -> Area {
-        self.size.area().inset(if self.size.is_narrow() { 9.0 } else { 16.0 }, MARGIN)
+        self.size.area().inset(self.inset + if self.size.is_narrow() { 9.0 } else { 16.0 }, MARGIN)
     }
 
     /// The height for the bands.

@@ -21,6 +21,7 @@ fn describe(model: &Model<'_>) -> World {
         topics,
         groups,
         has_controls: model.has_buttons(),
+        is_final: model.input.subject.is_final(),
         needs_buttons: viewkit::buttons::are_limited(model.input.subject),
         is_replicated: true,
         footer,

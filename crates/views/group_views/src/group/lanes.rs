@@ -16,6 +16,8 @@ use world::{Content, Entry, Group, Lane, Mark, Topic};
 use super::model::Model;
 use super::tags;
 
+const READ_BLANKS_MAX: u64 = 8;
+
 /// How a group's partition looks.
 pub fn state_of(model: &Model<'_>, row: usize) -> tag::State {
     match model.partitions[row].owners.is_empty() {
@@ -51,7 +53,12 @@ fn describe(models: &[Model<'_>], groups: &[Group], topic: usize, log: &Log<'_>)
     item.names.extend([format!("records:{}", log.name), "records".to_owned()].map(|name| (name, Tone::Ink)));
     item.names.extend((state == tag::State::Unowned).then(|| ("unowned".to_owned(), Tone::Accent)));
     let anchors = names::distinct(marks.iter().map(|mark| mark.offset).filter(|offset| *offset < log.end));
-    let content = row::Content { end: log.end, final_end: log.final_end, anchors, ..row::Content::default() };
+
+    // Records without keys all look alike, so a long stream of them shows only the last few that have been read.
+    let is_blank_stream = log.final_end > 2 * READ_BLANKS_MAX && models.iter().all(|it| it.input.run().keys.is_empty());
+    let first_unread = marks.first().filter(|_| is_blank_stream).map_or(0, |mark| mark.offset);
+    let first = first_unread.saturating_sub(READ_BLANKS_MAX);
+    let content = row::Content { end: log.end, final_end: log.final_end, first, anchors, ..row::Content::default() };
     Lane {
         state: Some(if log.state.is_none() || log.is_offline() { lane::State::Offline } else { lane::State::Plain }),
         exists: log.state.is_some(),

@@ -63,6 +63,7 @@ pub fn world(model: &Model<'_>, group: Group) -> World {
     World {
         groups: vec![group],
         has_controls: subject.may_adjust("commands"),
+        is_final: subject.is_final(),
         needs_buttons: viewkit::buttons::are_limited(subject),
         ..World::default()
     }
