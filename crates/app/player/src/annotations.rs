@@ -117,7 +117,7 @@ fn ring(id: &str, around: Area, picture: &Picture, tone: Tone) -> Item {
 /// gets a ring with the label as a tag. Where no label fits, it gets only the ring.
 fn callout(picture: &Picture, Callout { at, text: words }: &Callout) -> Option<Item> {
     let named = || picture.items.iter().find(|item| item.opacity > 0.0 && item.tone_as(at).is_some()).map(Rc::as_ref);
-    let target = picture.item(at).or_else(named)?.bounds();
+    let target = visible_core(picture.item(at).or_else(named)?);
     let label = |center| text(center, words).bold().middle().tone(Tone::Panel);
     let width = label(target.center()).width() + 20.0;
     let obstacles = Obstacles::near(picture, target, width);
@@ -139,6 +139,13 @@ fn callout(picture: &Picture, Callout { at, text: words }: &Callout) -> Option<I
     let arrow = (!area.overlaps(target)).then(|| Part::arrow(pointer(area, target), Tone::Ink, 2.0));
     let body = Item::new(CALLOUT).with(Part::rect(area, 8.0).fill(Tone::Ink));
     Some(body.with_all(arrow).with(label(area.center())).label(words).floating())
+}
+
+/// What an arrow has to reach. A client reserves more room than it paints, so that is its avatar.
+fn visible_core(item: &Item) -> Area {
+    let mut painted = item.parts.iter().filter(|part| part.fill.is_some() || part.stroke.is_some());
+    let avatar = painted.next().filter(|part| matches!(part.shape, Shape::Circle(..)));
+    avatar.map_or_else(|| item.bounds(), Part::bounds)
 }
 
 /// The tail and the tip of the arrow from a callout to its target.
@@ -165,7 +172,7 @@ impl Obstacles {
         for part in picture.items.iter().flat_map(|item| &item.parts) {
             match part.shape {
                 Shape::Line(..) => {}
-                Shape::Rect(area, _) | Shape::Hatch(area, _) if area.width * area.height >= CARD_AREA_MIN => {
+                Shape::Rect(area, _) if area.width * area.height >= CARD_AREA_MIN => {
                     if part.stroke.is_some() && !area.overlaps(target) {
                         obstacles.cards.push(area);
                     }

@@ -71,7 +71,8 @@ pub fn post(area: Area, name: &str, state: State) -> [Part; 2] {
     let (post, ink) = match state {
         State::Plain => (post.fill(Tone::Panel).stroke(Tone::Ink, 1.5), Tone::Ink),
         State::Leader => (post.fill(Tone::Ink), Tone::Panel),
-        State::Follower | State::Outline => (post.fill(Tone::Panel).stroke(Tone::Wire, 1.5), Tone::Dim),
+        State::Follower => (post.fill(Tone::Panel).stroke(Tone::Wire, 1.5), Tone::Dim),
+        State::Outline => (post.stroke(Tone::Faint, 1.5).dash(Dash::Dotted), Tone::Dim),
         State::Left => (post.fill(Color::LANE), Tone::Dim),
         State::Unowned => (post.fill(Tone::Panel).stroke(Tone::Faint, 1.5).dash(Dash::Dashed), Tone::Dim),
         State::Harmed => (post.fill(Tone::Panel).stroke(Tone::Bad, 1.5).dash(Dash::Dashed), Tone::Bad),

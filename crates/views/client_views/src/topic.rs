@@ -152,6 +152,7 @@ fn body(model: &Model<'_>, variant: &Variant) -> Picture {
     });
     notes::draw(&mut picture, model, plan);
     (variant.draw_marks)(&mut picture, model, plan);
+    flow::moved::explain_outlines(&mut picture, model, plan);
     picture.summary = summary::describe(model);
     picture
 }

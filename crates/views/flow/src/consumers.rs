@@ -136,7 +136,11 @@ fn group(model: &Model<'_>, tenures: &Tenures<'_>, reader: usize) -> Group {
 
 fn held_count(model: &Model<'_>) -> usize {
     let most = model.run.last.consumers.iter().map(|last| last.read_count).max().unwrap_or(0);
-    if model.layers.applications && most <= ALL_COPIES_MAX { COPIES_MAX.max(most as usize) } else { COPIES_MAX }
+    if most <= ALL_COPIES_MAX && (model.layers.applications || !model.input.size.is_narrow()) {
+        COPIES_MAX.max(most as usize)
+    } else {
+        COPIES_MAX
+    }
 }
 
 fn frame(model: &Model<'_>, reader: usize, item: Item) -> (Item, Frame) {

@@ -25,9 +25,9 @@ pub fn next_record(followed: &Followed<'_>, model: &Model<'_>, producer: &Produc
     followed.sender.is_none().then(send)
 }
 
-/// Returns the style of the followed records, which show their number instead of the key's symbol.
-pub fn style(followed: &Followed<'_>, run: &Run<'_>) -> KeyStyle {
-    KeyStyle { tone: followed.key.map_or(Tone::Accent, |key| run.keys.of(Some(key)).tone), sign: None }
+/// Returns the style of a followed record, which shows its number instead of the key's symbol.
+pub fn style(record: &Record, run: &Run<'_>) -> KeyStyle {
+    KeyStyle { tone: run.keys.of(logs::key_of(record)).tone, sign: None }
 }
 
 /// The wordings of a followed record: its number, and also its value if that fits.
@@ -36,4 +36,9 @@ pub fn wordings(record: &Record, number: usize) -> Vec<String> {
     let value: String = value.chars().take(24).filter(|sign| !sign.is_control()).collect();
     let words = if logs::has_own_value(record) { &value } else { logs::key_of(record).unwrap_or(&value) };
     vec![format!("#{number} {words}").trim_end().to_owned(), format!("#{number}"), number.to_string()]
+}
+
+/// Returns the color of the words that name the followed records.
+pub fn tone(followed: &Followed<'_>, run: &Run<'_>) -> Tone {
+    followed.key.map_or(Tone::Ink, |key| run.keys.of(Some(key)).tone)
 }

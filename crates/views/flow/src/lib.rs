@@ -26,7 +26,7 @@ pub mod lanes;
 mod layers;
 mod links;
 pub mod model;
-mod moved;
+pub mod moved;
 pub mod process;
 pub mod producer_status;
 pub mod producers;

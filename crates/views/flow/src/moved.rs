@@ -7,7 +7,8 @@ use parts::record::{Record, State};
 use parts::row::{Columns, SLOTS_MAX};
 use parts::wire;
 use picture::marks::KeyStyle;
-use picture::{Area, Item, Picture, Shade, Tone, point};
+use picture::{Area, Font, Item, Part, Picture, Shade, Shape, Tone, point};
+use viewkit::labels::Space;
 use viewkit::logs::{self, Log};
 use viewkit::moved::{self, MovedKey};
 use world::{PlacedLane, Plan};
@@ -101,6 +102,25 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
     }
     plan.lanes().iter().for_each(|lane| finish_lane(picture, model, plan, lane));
     logs::keep_name(picture, moved::BEFORE, plan.logs(), Tone::Dim);
+}
+
+/// Says beside one outline what it stands for, if none has room to say so itself.
+pub fn explain_outlines(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
+    if !model.moved.has_any() || model.is_scaled {
+        return;
+    }
+    let wordings = model.input.was_here();
+    let outlines = Vec::from_iter(picture.items.iter().filter(|item| item.tone_as(moved::BEFORE).is_some()));
+    let explains = |part: &Part| matches!(&part.shape, Shape::Text(text) if wordings.contains(&text.content()));
+    if outlines.iter().flat_map(|item| &item.parts).any(explains) {
+        return;
+    }
+    let ends = Vec::from_iter(outlines.iter().filter_map(|item| item.body()).map(|tile| tile.at(1.0, 0.5)));
+    let beside = |words| ends.iter().map(move |end| Font::SMALL.text(end.offset(12.0, 0.0), words).dim());
+    let lines = wordings.iter().flat_map(beside).filter(|line| plan.logs().holds(line.bounds()));
+    if let Some(caption) = Space::of(picture).place_text(lines) {
+        picture.add(Item::new("caption:outlines").with(caption).cause());
+    }
 }
 
 /// Puts the keys that have no outline yet into one at the end of their former lane, and says why that lane is there.

@@ -153,7 +153,7 @@ fn route_of_key<'a>(model: &Model<'a>, producer: &ProducerSnapshot) -> Option<(&
         Decision::Hashed { .. } => client.partition(record.key.as_deref(), *producer.metadata.get(&sent_to.topic)?)?,
         _ => sent_to.partition,
     };
-    Some((&sent_to.topic, partition, followed::style(followed, model.run).tone))
+    Some((&sent_to.topic, partition, followed::style(record, model.run).tone))
 }
 
 /// Whether a producer only forwards what a consumer reads, and that consumer has stopped.

@@ -67,6 +67,9 @@ pub fn tiles(model: &Model<'_>, topics: &[world::Topic]) -> Tiles {
         model.readers.iter().filter(|it| it.topics().any(|name| name == topic.name)).count() * for_each_reader
     };
     let bracket_rows = if model.layers.positions { 1 + brackets.min(2) as u8 } else { 1 };
+    let is_about_keys = model.layers.values || model.followed.is_some() || model.is_named("key:");
+    let has_stable_offset =
+        model.layers.transactions && model.layers.commits && !model.run.last.transactions.is_empty();
     Tiles {
         lettering,
         has_keys,
@@ -75,22 +78,24 @@ pub fn tiles(model: &Model<'_>, topics: &[world::Topic]) -> Tiles {
         } else {
             Offsets::WithRoom
         },
-        needs_keys: model.layers.values || model.followed.is_some() || has_states || model.moved.has_any(),
+        needs_keys: is_about_keys || has_states || model.moved.has_any(),
         needs_values: lettering.value > 0.0 && (model.layers.values || has_states || model.moved.has_any()),
         is_open_ended: model.input.subject.changes.leave_end_open(),
         scale: None,
         bookmarks: model.topics.iter().map(bookmarks_in).max().unwrap_or(0),
         bracket_rows,
         names_limits: model.layers.positions
-            || (model.layers.transactions && model.layers.commits && !model.run.last.transactions.is_empty()),
+            || has_stable_offset
+            || model.is_named("lso")
+            || model.is_named("watermark"),
     }
 }
 
 /// A record as it looks in this picture. One with the followed key shows its number.
 pub fn tile(model: &Model<'_>, record: &Record) -> Tile {
-    match model.followed.as_ref().and_then(|it| Some((it, it.number(record)?))) {
-        Some((followed, number)) if !is_placeholder(record) => {
-            Tile { key: followed::wordings(record, number), ..Tile::new("", followed::style(followed, model.run)) }
+    match model.followed.as_ref().and_then(|followed| followed.number(record)) {
+        Some(number) if !is_placeholder(record) => {
+            Tile { key: followed::wordings(record, number), ..Tile::new("", followed::style(record, model.run)) }
         }
         _ => logs::tile(model.run, record),
     }

@@ -55,7 +55,7 @@ pub fn reserved(area: Area, radius: f32, tone: Tone) -> [Part; 2] {
 
 /// The color of a pause.
 pub fn pause_tone(cause: Cause, roster: &Roster<'_>) -> Tone {
-    let unheld = if cause.precedes_reading() { Tone::Dim } else { Tone::Accent };
+    let unheld = if cause.precedes_reading() || cause == Cause::Loading { Tone::Dim } else { Tone::Accent };
     cause.holder().map_or(unheld, |member| roster.tone(member))
 }
 

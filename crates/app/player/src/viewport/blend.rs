@@ -167,6 +167,13 @@ impl Blend {
             }
         }
 
+        // A new thing need not wait, unless things have to make way for it.
+        if !self.holds_playback && !self.rearranges {
+            let is_new = |item: &Item| is_changed(item) && !before.contains_key(item.id.as_str());
+            let added = to.items.iter_mut().filter(|item| is_new(item) && item.motion.from.is_none());
+            added.for_each(|item| Rc::make_mut(item).motion.is_cause = true);
+        }
+
         let share = self.elapsed as f32 / self.length as f32;
         let items = Tween::new(Rc::new(from), Rc::new(to)).without_controls(share).items;
         let controls = carry_controls(target, &self.from, &items, 1.0 - ease(share));

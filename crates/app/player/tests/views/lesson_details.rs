@@ -212,3 +212,30 @@ fn a_headline_is_about_the_point_of_its_step() {
         assert!(said.contains(words), "{slug}/{id}: {said}");
     }
 }
+
+#[test]
+fn a_callout_on_a_consumer_reaches_its_avatar() {
+    let picture = solved("hot-keys", "scale-out");
+    let avatar = item(&picture, "consumer:A").parts[1].bounds();
+    let arrow = item(&picture, "callout").parts[1].bounds();
+    assert!(arrow.overlaps(avatar.inset(-1.0, -1.0)), "{arrow:?} ends before {avatar:?}");
+}
+
+#[test]
+fn outlines_without_room_for_a_caption_have_one_beside_them() {
+    for (slug, step) in [("hot-keys", "scale-out"), ("order-per-key", "any-count")] {
+        let caption = texts(item(&solved(slug, step), "caption:outlines"));
+        assert!(caption[0].ends_with("ith 3 partitions"), "{step}: {caption:?}");
+    }
+}
+
+#[test]
+fn a_rejected_record_rests_beside_its_own_producer() {
+    let picture = solved("zombie-fencing", "bounce");
+    let rejected = picture.items.iter().find(|item| item.tone_as("rejected").is_some()).expect("one is rejected");
+    let producers = picture.items.iter().filter(|item| item.id.starts_with("producer:"));
+    let distance = |producer: &&Rc<Item>| producer.parts[1].bounds().center().distance(rejected.position()) as u32;
+    let nearest = producers.min_by_key(distance).expect("there are producers");
+    assert!(texts(nearest).contains(&"Zombie".to_owned()));
+    assert_eq!(texts(item(&picture, "caption:fence")), ["Fence: epoch 3"]);
+}

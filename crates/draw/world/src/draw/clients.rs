@@ -182,7 +182,8 @@ fn tags_width(client: &Client, block: &Block) -> f32 {
 
 /// A name on one line, or on two if it has them.
 fn name(name: &str, block: &Block) -> Vec<Text> {
-    let area = block.name;
+    // The longest name of a group has exactly its width, less any error of rounding.
+    let area = block.name.inset(-0.05, 0.0);
     if area.height < 30.0 {
         let font = if NAME.width(name) <= area.width { NAME } else { Font::SMALL_BOLD };
         return vec![aligned(font, area, &[name.to_owned()], block.align())];

@@ -67,7 +67,7 @@ pub fn draw_tags(picture: &mut Picture, tags: &[Tag], area: Area, height: f32, a
         let count = Font::SMALL.whole(start, &[format!("+{hidden}")], area.right() - start.x);
         let mut note = Item::new(format!("more-tiles:{owner}")).with(Part::rect(area.inset(-2.0, -2.0), 0.0));
         note.names.extend(tags[places.len()..].iter().flat_map(|own| own.item.names.iter().cloned()));
-        picture.add(note.with_all(count.map(Text::dim)));
+        picture.add(note.with_all(count.map(Text::dim)).cause());
     }
 }
 

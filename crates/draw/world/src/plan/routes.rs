@@ -13,6 +13,10 @@ use super::{PlacedLane, Plan};
 const RAIL: f32 = 7.0;
 /// With more lanes, a fan of wires cannot be followed.
 const FAN_MAX: usize = 12;
+/// The same for the wires of several fans, which cross each other.
+const CROSSING_MAX: usize = 4;
+/// How far a record's badge reaches above it.
+const BADGE_ROOM: f32 = 9.0;
 
 /// Where a client stands, seen from a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,7 +86,8 @@ impl<'a> Plan<'a> {
             let topics = if is_writing { &group.writes } else { &group.reads };
             topics.contains(&topic.place)
         });
-        lanes > FAN_MAX || (lanes > 1 && users.count() > 1)
+        let users = users.count();
+        lanes > FAN_MAX || (lanes > 1 && users > 1 && lanes * users > CROSSING_MAX)
     }
 
     /// The middle and the radius of a producer's hash dial.
@@ -117,7 +122,12 @@ impl<'a> Plan<'a> {
         let door = self.topic(lane.topic)?.frame.x - 4.0;
         let width = self.tile().width.clamp(62.0, 76.0);
         let height = self.tile().height.min(46.0);
-        let step = Area::around(point(door - width / 2.0 - 2.0, lane.area.center().y), width, height);
+
+        // Among several writers, it would seem to belong to the one that is nearest to the lane.
+        let writers = self.world.groups.iter().filter(|group| group.writes.contains(&lane.topic));
+        let level = client.block.center.y.max(client.block.area.y + height / 2.0 + BADGE_ROOM);
+        let y = if writers.count() > 1 { level } else { lane.area.center().y };
+        let step = Area::around(point(door - width / 2.0 - 2.0, y), width, height);
         let is_free = self.clients().all(|other| {
             let block = &other.block;
             [block.name, block.status].iter().chain(&block.buttons).all(|words| !words.overlaps(step.inset(0.0, -10.0)))

@@ -1,5 +1,6 @@
 //! The line above the brokers: which partition this is, how it is being moved, and how many replicas are in sync.
 
+use analysis::replication::broker_list;
 use engine::EventKind;
 use messages::{tr, trn};
 use parts::Status;
@@ -73,7 +74,10 @@ fn draw_name(picture: &mut Picture, model: &Model<'_>, line: Area) -> Area {
 /// How far a reassignment has got.
 fn assignment(model: &Model<'_>) -> Status {
     let Some(state) = model.state else { return Status::new(tr!("Deleted"), Tone::Bad) };
-    let replicas = tr!("Replicas: {brokers}", brokers = wording::ids(&state.replicas));
+
+    // A single id would read as a count.
+    let brokers = if state.replicas.len() == 1 { broker_list(&state.replicas) } else { wording::ids(&state.replicas) };
+    let replicas = tr!("Replicas: {brokers}");
     if let Some(percent) = model.copied_percent() {
         let adding = wording::ids(&state.adding);
         let removing = wording::ids(&state.removing);

@@ -78,7 +78,8 @@ fn widest_status(model: &Model<'_>) -> String {
 fn placeholder(model: &Model<'_>) -> Option<Group> {
     let topic = &model.survey.partition.topic;
     let offers = Offers::of(model.input, |state| moves::actions::topic(state, topic)).on(ItemId::topic(topic));
-    let button = offers.button("producers", topic, &[Verb::AddProducer])?;
+    let button = offers.button("producers", topic, &[Verb::AddProducer]);
+    let button = button.filter(|_| viewkit::buttons::is_listed(model.input.subject, Verb::AddProducer))?;
     let client = Client::new(Item::new("producers"), "", "", parts::Face::default(), Some(0));
     let members = vec![Client { state: Some(State::Absent), buttons: vec![button], ..client }];
     Some(Group { members, writes: vec![0], ..Group::default() })

@@ -122,7 +122,7 @@ fn exchange(model: &Model<'_>, replica: &Replica<'_>) -> Option<String> {
 
 pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     let Some(state) = model.state else {
-        return Status::new(tr!("Deleted"), tr!("Deleted"), tr!("with the topic"), Tone::Bad);
+        return Status::new(tr!("No replica"), tr!("No replica"), "", Tone::Dim);
     };
     if !state.replicas.contains(&replica.id) {
         return Status::new("", "", "", Tone::Dim);

@@ -10,7 +10,7 @@ use viewkit::logs;
 use viewkit::{Font, font_size, gap, names};
 use world::Plan;
 
-use flow::followed::{name, style, wordings};
+use flow::followed::{self, name, style, wordings};
 use flow::model::{Consumer, Model};
 use flow::words;
 
@@ -81,9 +81,9 @@ fn reader_name(model: &Model<'_>, group: Option<&str>) -> Option<String> {
 /// Draws the order in which each group read the followed records.
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, plan: &Plan<'_>) {
     let Some(followed) = &model.followed else { return };
-    let style = style(followed, model.run);
-    logs::keep_name(picture, &name(followed.key), plan.logs(), style.tone);
-    let Some(area) = plan.footer else { return logs::keep_name(picture, "received", plan.logs(), style.tone) };
+    let tone = followed::tone(followed, model.run);
+    logs::keep_name(picture, &name(followed.key), plan.logs(), tone);
+    let Some(area) = plan.footer else { return logs::keep_name(picture, "received", plan.logs(), tone) };
     let groups = listed_groups(model);
     for (place, &group) in groups.iter().enumerate() {
         let row = area.row(place, groups.len(), gap::SMALL);
@@ -94,7 +94,6 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, plan: &Plan<'_>) {
 /// Draws the followed records in the order in which a group read them, and says whether that matches the send order.
 fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, plan: &Plan<'_>, group: Option<&str>, area: Area) {
     let Some(followed) = &model.followed else { return };
-    let style = style(followed, model.run);
     let key = title(followed, model);
     let arrivals = read_by(model, group, &[]);
     let faults = faults(&arrivals);
@@ -117,7 +116,7 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, plan: &Plan<'_>, group
     let title = row_title(model, followed, group, &arrivals, head.at(0.0, 0.5));
     let title = title.fit(head.width - (outcome.width() + gap::SMALL).max(100.0));
     let item = Item::new(&id).with(Frame::default().outline(area)).with(title);
-    let item = item.with(outcome).named(&id, style.tone);
+    let item = item.with(outcome).named(&id, tone);
     picture.add(item.label(tr!("Records of {key} as they were read: {numbers}. {verdict}")));
 
     // Count the slots for the whole run, so that records keep their size as more of them arrive.
@@ -131,7 +130,8 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, plan: &Plan<'_>, group
     for (place, (read, fault)) in shown.enumerate() {
         let slot = row.column(place, slots, 5.0);
         let sign = fault.map(|_| (Icon::Alert, Tone::Bad));
-        let tile = Tile { key: wordings(read.record, read.number), sign, ..Tile::new("", style) };
+        let tile =
+            Tile { key: wordings(read.record, read.number), sign, ..Tile::new("", style(read.record, model.run)) };
         let lane =
             model.place_of_topic(&read.partition.topic).and_then(|topic| plan.lane((topic, read.partition.partition)));
         let source = lane.map_or(plan.logs(), |lane| lane.row.place(read.offset));
@@ -167,5 +167,5 @@ fn row_title<'a>(
         "" => Font::BODY_BOLD.text(at, name),
         _ => Font::SMALL.text(at, before).then(name).size(font_size::BODY).bold(),
     };
-    text.tone(style(followed, model.run).tone).then(after).size(font_size::SMALL)
+    text.tone(followed::tone(followed, model.run)).then(after).size(font_size::SMALL)
 }

@@ -174,19 +174,23 @@ fn hot_key(model: &Model<'_>, lane: &Lane<'_, '_>, area: Area) -> Option<Item> {
     Some(stretch(id, area, tone.shade(Shade::Face), &wordings).named(ItemId::key(key), tone))
 }
 
-/// Among several logs, names the keys of the newest records, as far as they fit.
+/// Among several logs, names the keys of the newest records, if they are few and as far as they fit.
 fn key_list(model: &Model<'_>, lane: &Lane<'_, '_>, area: Area) -> Option<Item> {
     if model.topic().lane_count() == 1 || !model.spans.is_empty() || area.height < 16.0 {
         return None;
     }
     let mut keys = Vec::from_iter(key_counts(&lane.log)?.into_keys().filter(|key| !key.is_empty()));
+    if keys.len() > KEYS_MAX {
+        return None;
+    }
+
     // This puts `user-2` before `user-10`.
     keys.order_by_key(|key| key.len());
     let wording = |count: usize| {
         let named = keys[..count].join(", ");
         if count < keys.len() { tr!("{keys} and others", keys = named) } else { named }
     };
-    let mut wordings = (1..=keys.len().min(KEYS_MAX)).rev().map(wording);
+    let mut wordings = (1..=keys.len()).rev().map(wording);
     let words = wordings.find(|words| Font::SMALL.width(words) + 22.0 <= area.width)?;
     Some(
         Item::new(format!("keys:{}", lane.log.name))

@@ -131,6 +131,9 @@ fn copy(
     let stored = stored.filter(|record| !viewkit::logs::is_placeholder(record));
     let unknown = || Record { key: vec![offset.to_string(), String::new()], ..Record::new("", KeyStyle::KEYLESS) };
     let mut tile = stored.as_ref().map_or_else(unknown, |record| flow::records::tile(flow, record));
+    if stored.as_ref().is_some_and(|record| record.key.is_none()) {
+        tile.key = [&tile.key[..1], &unknown().key].concat();
+    }
     let fate = log.fate_at(offset).unwrap_or(Fate::Unread);
     let is_committed = log.committed.is_some_and(|committed| offset < committed);
     let (state, words) = match stage {

@@ -27,6 +27,8 @@ const BESIDE_FROM: [f32; 2] = [420.0, 290.0];
 const SIDE_MIN: f32 = 64.0;
 /// With room to spare, each row of the panel grows by up to this height.
 const ROW_GROWTH_MAX: f32 = 10.0;
+/// In a lower picture, the members' buttons need the height more than the panel does.
+const BUTTONS_FIRST_BELOW: f32 = 330.0;
 
 pub struct Body<'a> {
     input: &'a Input<'a>,
@@ -274,15 +276,18 @@ fn panel_height(model: &Model<'_>) -> f32 {
     }
 }
 
-/// The panel's part of a height, if the group would like to have `wanted`. The panel shrinks first, and
-/// further if the members have buttons.
+/// The panel's part of a height, if the group would like to have `wanted`. The panel shrinks first.
 fn panel_share(model: &Model<'_>, height: f32, wanted: f32) -> f32 {
     let preferred = panel_height(model);
     let spare = height - wanted - preferred;
     if preferred == 0.0 || spare >= 0.0 {
         return preferred + (spare / 2.0).clamp(0.0, ROW_GROWTH_MAX * model.ledger.rows.len() as f32).min(preferred);
     }
-    let share = if model.input.subject.may_adjust("commands") { 0.0 } else { 0.46 };
+    let share = match ownership::aspect(model.input.subject) {
+        Aspect::Load => 0.5,
+        _ if model.input.subject.may_adjust("commands") && height < BUTTONS_FIRST_BELOW => 0.0,
+        _ => 0.46,
+    };
     let least = (height * share).min(preferred).max(history::HEIGHT_MIN + gap::LARGE);
     (preferred + spare).max(least)
 }

@@ -77,6 +77,9 @@ pub fn draw_strip(picture: &mut Picture, model: &Model<'_>, line: Area) {
     for member in &mut group.members {
         member.item.parent = None;
         member.wait = None;
+
+        // The accent would pass for the member's own color in the bars.
+        member.state = member.state.map(|state| if state == State::New { State::Running } else { state });
     }
     let (button, rest) = line.split_right(group.addition.as_ref().map_or(0.0, |button| button.natural_width()), 8.0);
     let button = Area::around(button.center(), button.width, 28.0);

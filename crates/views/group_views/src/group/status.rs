@@ -67,7 +67,8 @@ fn ordinary(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
     // Between the two rounds of a cooperative rebalance, the group is stable for a moment.
     let is_rebalancing = model.state() != GroupState::Stable || model.partitions.iter().any(|it| it.is_in_transit());
     let is_waiting = member.record.is_none() || is_rebalancing || !member.target.is_empty();
-    let records: u64 = member.held.iter().filter_map(|row| model.pile(*row)).sum();
+    let has_pile = member.held.iter().any(|row| model.pile(*row).is_some());
+    let records: u64 = member.held.iter().filter_map(|row| model.backlogs.get(*row)).map(|it| it.unread()).sum();
     Some(match member.held.len() {
         0 if member.record.is_none() && member.client.state == ClientMemberState::Unsubscribed => {
             plain([tr!("Not subscribed to any topic"), tr!("Unsubscribed")])
@@ -78,7 +79,7 @@ fn ordinary(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
         0 if member.record.is_none() && model.shows(STATES) => plain([tr!("Joining the group"), tr!("Joining")]),
         0 if is_waiting => plain([tr!("Waiting for an assignment"), tr!("Waiting")]),
         0 => remark(model, member, tr!("Idle")).unwrap_or(plain([tr!("Idle: it has no partition"), tr!("Idle")])),
-        _ if records > 0 => plain([&trn!(records, "{records} unread", "{records} unread")]),
+        _ if has_pile => plain([&trn!(records, "{records} unread", "{records} unread")]),
         _ => return was_idle(model, member).or_else(|| remark(model, member, "")),
     })
 }

@@ -222,9 +222,12 @@ impl Bars<'_> {
                 if let Some(label) = space.place_text(label.map(Text::middle)) {
                     let plate = Area::around(area.center(), label.width() + 2.0, (band.height - 2.4).min(20.0));
                     space.reserve(plate);
-                    let [plate, _] = super::stripes(pause.cause, self.roster, plate);
+                    let plate = match pause.cause {
+                        Cause::NoOwner => Part::rect(plate.inset(0.0, 1.5), 4.0).fill(Tone::Panel),
+                        cause => super::stripes(cause, self.roster, plate)[0].clone(),
+                    };
                     let ink = super::pause_tone(pause.cause, self.roster);
-                    item = item.with_all((pause.cause != Cause::NoOwner).then_some(plate)).with(label.tone(ink));
+                    item = item.with(plate).with(label.tone(ink));
                 }
                 items.push(item.lasting(pause.to.min(self.now).since(pause.from.max(self.axis.from)).0).counting());
             }

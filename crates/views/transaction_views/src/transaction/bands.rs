@@ -172,7 +172,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>, bands: &[
     let mut place = picture.items.iter().position(|item| item.id == first.lane.item.id).unwrap_or(0);
     let mut ended = Vec::new();
     for band in bands {
-        let Some(span) = first.row.across(band.columns.clone()) else { continue };
+        let Some(mut span) = first.row.across(band.columns.clone()) else { continue };
+
+        // A transaction that began in the fold reaches into it.
+        if first.row.columns.first().is_some_and(|(column, _)| *column > band.columns.start) {
+            let fold = first.row.area.split_left(span.x - first.row.area.x, 0.0).0;
+            span = span.union(fold);
+        }
         let area = Area { y: room.y, height: room.height, ..span.inset(-margin, 0.0) };
         picture.items.insert(place, Rc::new(item(model, band, area)));
         place += 1;

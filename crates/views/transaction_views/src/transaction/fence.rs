@@ -8,7 +8,8 @@ use flow::records;
 use messages::tr;
 use parts::Status;
 use parts::wire::Look;
-use picture::{Area, Item, ItemId, Part, Picture, Tone};
+use picture::{Area, Font, Item, ItemId, Part, Picture, Tone};
+use viewkit::labels::Space;
 use viewkit::logs::{self, Log, RecordIds};
 use world::{Plan, World};
 
@@ -82,6 +83,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
     let alive = model.flow.producers.iter().filter_map(|producer| producer.now);
     let alive = Vec::from_iter(alive.filter(|now| now.process != ClientProcess::Crashed));
     let has_rival = alive.iter().filter(|now| now.transactional_id.is_some()).count() > model.ids.len();
+    let mut captions = Vec::new();
     for placed in plan.lanes() {
         let log = model.flow.log(placed.key);
         let rejection = rejections.iter().find(|it| log.is(it.partition));
@@ -99,6 +101,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
             tr!("{heading}. {detail}", heading = title, detail = tr!("Writes with an older epoch are rejected"));
         let bar = Area { x: plan.bands(placed).x - 2.0, width: FENCE_WIDTH, ..placed.track };
         let fence = Item::new(format!("fence:{}", log.name)).with(Part::rect(bar, FENCE_WIDTH / 2.0).fill(Tone::Bad));
+        let caption = Font::SMALL_BOLD.text(bar.at(0.5, 1.0).offset(0.0, 11.0), title).middle().tone(Tone::Bad);
+        captions.push(caption);
         picture.add(fence.named("fence", Tone::Bad).label(label).inside(log.id()));
 
         let Some(Rejection { record, error, .. }) = rejection else { continue };
@@ -119,6 +123,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
         let start = plan.avatar(&producer).unwrap_or(area).center();
         picture
             .add(item.named(flow::followed::name(logs::key_of(record)), tile.style.tone).enters_from(start).floating());
+    }
+
+    // One fence says what it is, where the rejected records have left room.
+    if let Some(caption) = Space::of(picture).place_text(captions) {
+        picture.add(Item::new("caption:fence").with(caption));
     }
     for name in ["fence", "rejected"].into_iter().filter(|name| model.flow.is_named(name)) {
         logs::keep_name(picture, name, plan.logs(), Tone::Bad);

@@ -122,7 +122,12 @@ pub fn add_headings(model: &Model<'_>, world: &mut World, has_bands: bool) {
     for lane in world.lanes_mut().filter(|lane| lane.rank.is_some() && lane.key.0 < model.written) {
         let log = model.flow.log(lane.key);
         for entry in log.records.iter().rev().take(HEADINGS_MAX) {
-            let wordings = detail(entry).map(|detail| vec![format!("{} · {detail}", entry.offset), detail]);
+            // Beside a badge, there is only room for the letters on the producer's avatar.
+            let writer = model.flow.producers.iter().find(|producer| *producer.name == *entry.record.producer);
+            let letters =
+                writer.filter(|_| names_producers).map(|it| format!("{} · {}", entry.offset, it.face.letters));
+            let long = |detail: String| [format!("{} · {detail}", entry.offset), detail];
+            let wordings = detail(entry).map(|detail| Vec::from_iter(long(detail).into_iter().chain(letters)));
             lane.headings.extend(wordings.map(|wordings| (entry.offset, wordings)));
         }
         let later = model.last(&log).records().iter().rev().take(HEADINGS_MAX).filter_map(detail);
