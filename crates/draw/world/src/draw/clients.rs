@@ -145,6 +145,9 @@ fn closed_up(block: &Block, client: &Client) -> Block {
         block.tags.width = tags - GAP;
         block.status = block.status.split_left(tags, 0.0).1;
     }
+    if block.side == Side::Below && !has_words {
+        block.held.y = block.held.y.min(block.status.y + GAP);
+    }
     if block.side == Side::Below || is_one_line {
         return block;
     }

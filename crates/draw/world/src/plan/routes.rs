@@ -38,13 +38,14 @@ impl PlacedClient<'_> {
         let block = &self.block;
         let reach = block.radius + 5.0;
         let x = if block.is_card { block.area.center().x } else { block.center.x };
+        let is_bare = self.frame.is_none() && block.buttons.is_empty() && !block.is_card;
         match topic {
             Bearing::Left if block.side == Side::Left => point(block.area.x, block.center.y),
             Bearing::Left => block.center.offset(-reach, 0.0),
             Bearing::Right if block.side == Side::Right => point(self.outline().right() + 2.0, block.center.y),
             Bearing::Right => block.center.offset(reach, 0.0),
             Bearing::Above => point(x, self.outline().y - 2.0),
-            Bearing::Below if self.frame.is_none() && block.buttons.is_empty() => block.center.offset(0.0, reach - 1.0),
+            Bearing::Below if is_bare => block.center.offset(0.0, reach - 1.0),
             Bearing::Below => point(x, self.outline().bottom() + 2.0),
         }
     }
