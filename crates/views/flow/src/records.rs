@@ -22,6 +22,8 @@ use crate::{followed, moved};
 pub const SPLIT: &str = "split";
 /// The records at each end of a run that are measured.
 const SAMPLES_MAX: usize = 48;
+/// The longest key is looked for among this many records, so that a picture's cost does not grow with the traffic.
+const KEYS_MEASURED_MAX: usize = 500;
 /// A record above the high watermark is hollow once it has waited this many microseconds.
 const UNREPLICATED_AFTER: u64 = 100_000;
 
@@ -45,7 +47,8 @@ pub fn tiles(model: &Model<'_>, topics: &[world::Topic]) -> Tiles {
 
     // Numbered keys get longer, so the newest ones are measured too.
     let mut lettering = Lettering::default();
-    let longest_key = sent.clone().max_by_key(|record| logs::key_of(record).map_or(0, str::len));
+    let longest_key =
+        sent.clone().take(KEYS_MEASURED_MAX).max_by_key(|record| logs::key_of(record).map_or(0, str::len));
     let ends = sent.clone().take(SAMPLES_MAX).chain(sent.rev().take(SAMPLES_MAX));
     for record in ends.chain(longest_key).chain(preloaded.map(|entry| &*entry.record)) {
         let tile = tile(model, record);

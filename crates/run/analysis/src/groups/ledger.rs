@@ -115,6 +115,9 @@ impl Row {
     /// In a share group, it counts when the partition goes on without one of its owners.
     fn moves(&self, from: Time, to: Time) -> usize {
         let (earlier, later) = self.spans.split_at(self.spans.partition_point(|span| span.from < from));
+        if later.first().is_none_or(|span| span.from >= to) {
+            return 0;
+        }
         let is_owned = |span: &&Span| span.owner.is_some();
         let later = later.iter().take_while(|span| span.from < to).filter(is_owned);
         let owned = earlier.iter().rfind(is_owned).into_iter().chain(later);

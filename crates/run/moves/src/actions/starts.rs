@@ -1,5 +1,7 @@
 //! How each client was started, so that it can be started again or copied.
 
+use std::collections::BTreeSet;
+
 use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec, Workload};
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Moment, Scenario, Time};
@@ -72,6 +74,13 @@ impl Starts {
 
     fn of(&self, name: &str, now: Moment) -> impl Iterator<Item = &Command> {
         self.until(now).filter(move |command| client_of(command) == Some(name))
+    }
+
+    /// The consumers that have been started more than once.
+    pub fn restarted_consumers(&self, now: Moment) -> Vec<&str> {
+        let specs = self.until(now).filter_map(|it| if let Command::Consumer(spec) = it { Some(spec) } else { None });
+        let mut seen = BTreeSet::new();
+        specs.map(|spec| &*spec.name).filter(|name| !seen.insert(*name)).collect()
     }
 
     /// Whether the scenario itself has a client with this name.

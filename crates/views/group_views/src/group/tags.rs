@@ -71,6 +71,12 @@ pub fn distribute(model: &Model<'_>, group: &mut Group, kind: &str) -> Vec<Tag> 
     let tags = Tags { model, kind, since: model.latest_change() };
     let mut unassigned = Vec::new();
     for row in (0..model.partitions.len()).filter(|row| model.ledger.rows[*row].exists) {
+        // Among many partitions, nothing shows the tags of a member that is only counted.
+        let is_counted = |owner: &usize| model.seat_of(*owner).is_some_and(|seat| group.members[seat].rank.is_none());
+        let owners = &model.partitions[row].owners;
+        if model.partitions.len() > DETAILED_MAX && !owners.is_empty() && owners.iter().all(is_counted) {
+            continue;
+        }
         for (member, mut tag) in tags.of(row) {
             match member.and_then(|member| model.seat_of(member)).map(|index| &mut group.members[index]) {
                 Some(client) => {
@@ -113,6 +119,10 @@ impl Tags<'_> {
     /// All tags of one partition.
     fn of(&self, row: usize) -> Vec<Placed> {
         let place = &self.model.partitions[row];
+        let is_compared = self.model.compared.is_some() || self.model.input.subject.names_layer(SEPARATED);
+        if let ([owner], true) = (&place.owners[..], self.model.partitions.len() > DETAILED_MAX && !is_compared) {
+            return vec![(Some(*owner), self.brief(row))];
+        }
         let mut all = Vec::from_iter(place.owners.iter().map(|owner| (Some(*owner), self.owned(row, *owner))));
         if all.is_empty() {
             all.push((place.loader.or(place.keeper).or(place.origin), self.unowned(row)));
@@ -138,6 +148,14 @@ impl Tags<'_> {
         let tone = if state == State::Plain { Tone::Ink } else { Tone::Accent };
         let tag = self.tag(self.kind, row, state);
         Tag { item: tag.item.named(partition, tone).label(label), ..tag }
+    }
+
+    /// One of so many that it only says whether it has just moved.
+    fn brief(&self, row: usize) -> Tag {
+        let state = if self.giver(row).is_some() { State::Moved } else { State::Plain };
+        let mut tag = self.own(row, state, String::new());
+        tag.item.label = None;
+        tag
     }
 
     /// A tag that has just come to its owner stands out.

@@ -123,7 +123,9 @@ pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&st
 /// Returns the first group in which a member has restarted with a different rebalance protocol.
 fn migrated_group<'a>(input: &Input<'a>) -> Option<&'a GroupSnapshot> {
     let run = input.run();
-    let member = run.scenario.consumers.iter().filter(|first| run.scenario.includes(&first.only)).find(|first| {
+    let restarted = run.starts.restarted_consumers(run.snapshot.moment);
+    let candidates = run.scenario.consumers.iter().filter(|first| restarted.contains(&&*first.name));
+    let member = candidates.filter(|first| run.scenario.includes(&first.only)).find(|first| {
         let latest = run.starts.consumer(&first.name, run.snapshot.moment);
         latest.is_some_and(|latest| Protocol::of_member(&latest) != Protocol::of_member(first))
     })?;
