@@ -239,3 +239,10 @@ fn a_rejected_record_rests_beside_its_own_producer() {
     assert!(texts(nearest).contains(&"Zombie".to_owned()));
     assert_eq!(texts(item(&picture, "caption:fence")), ["Fence: epoch 3"]);
 }
+
+#[test]
+fn the_list_of_what_a_producer_sent_does_not_take_its_verdicts_color() {
+    let picture = solved("order-per-key", "any-count");
+    assert!(texts(item(&picture, "received")).contains(&"In order".to_owned()));
+    assert_eq!(picture.tone_of("received"), Some(Tone::Ink));
+}

@@ -116,7 +116,7 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, plan: &Plan<'_>, group
     let title = row_title(model, followed, group, &arrivals, head.at(0.0, 0.5));
     let title = title.fit(head.width - (outcome.width() + gap::SMALL).max(100.0));
     let item = Item::new(&id).with(Frame::default().outline(area)).with(title);
-    let item = item.with(outcome).named(&id, tone);
+    let item = item.with(outcome).named(&id, followed::tone(followed, model.run));
     picture.add(item.label(tr!("Records of {key} as they were read: {numbers}. {verdict}")));
 
     // Count the slots for the whole run, so that records keep their size as more of them arrive.
