@@ -46,8 +46,8 @@ export async function clickItem(page, id) {
   }
   const box = await page.locator(`.play svg [data-id="${id}"]`).boundingBox();
   const corner = { x: box.x + 14, y: box.y + Math.min(14, box.height / 2) };
-  // A pause can stop a record in flight over the corner of its partition.
-  const spots = id.startsWith("partition:") ? [corner, { x: corner.x, y: box.y + box.height - 8 }, { x: box.x + box.width - 14, y: box.y + 3 }] : [];
+  // A pause can stop a record in flight over that corner.
+  const spots = [corner, { x: corner.x, y: box.y + box.height - 8 }, { x: box.x + box.width - 14, y: box.y + 3 }];
   const free = await page.locator('.play svg [data-id^="record:"]').evaluateAll((records, spots) => {
     const boxes = records.map((record) => record.getBoundingClientRect());
     return spots.find(({ x, y }) => !boxes.some((it) => it.left <= x && x <= it.right && it.top <= y && y <= it.bottom));

@@ -42,6 +42,10 @@ test("a lesson opens in the playground in its own view", async ({ page }) => {
 test("a link is cut with two clicks, and the cluster view has cards and an inspector", { tag: ["@broker-views", "@panels"] }, async ({ page, axe }) => {
   await openPlayground(page, SHOP);
   await rest(page);
+  // At the start, no record travels on the wire and takes the click.
+  await page.getByRole("slider").press("Home");
+  await expect(page.locator('.play svg [data-id^="record:"]')).toHaveCount(0);
+  await rest(page);
   const id = "link::web-shop";
   const { x, y } = await page.locator(`.play svg [data-id="${id}"] :is(path, polyline)`).first().evaluate((wire) => {
     const middle = wire.getPointAtLength(wire.getTotalLength() * 0.6).matrixTransform(wire.getScreenCTM());
