@@ -5,6 +5,7 @@
 
 mod animation;
 mod annotations;
+mod callout;
 pub mod comparison;
 mod conflicts;
 mod cursor;

@@ -8,6 +8,10 @@ use crate::layout::UNLIMITED;
 const GRID: f32 = 4.0;
 /// Pale rectangles of at least this many square pixels count as backgrounds, which labels may cover.
 const MARK_AREA_MAX: f32 = 7_000.0;
+/// A shape of this many square pixels has room for a label beside its contents.
+const SURFACE_AREA_MIN: f32 = 8_000.0;
+/// A shape that is no higher than a line of text is never a background.
+const LINE_HEIGHT_MAX: f32 = 26.0;
 /// The length of a note's pointer tip.
 pub const TIP: f32 = 8.0;
 /// The cost of a note that crosses an edge or a thin line. It is added to the note's distance from its target.
@@ -21,6 +25,8 @@ pub struct Space {
     room: Area,
     /// The minimum free space to the left and right of a label.
     gap: f32,
+    /// Whether a note may extend below the room, which then has to grow.
+    may_grow: bool,
     /// Text, controls and small shapes. Neither a note nor its pointer may touch them.
     marks: Vec<Area>,
     /// Short pieces of arrows and thick lines. A note must not cover them, but its pointer may cross them.
@@ -51,6 +57,19 @@ impl Space {
     #[must_use]
     pub fn with_gap(self, gap: f32) -> Space {
         Space { gap, ..self }
+    }
+
+    /// Lets notes extend below the room.
+    #[must_use]
+    pub fn growing(self) -> Space {
+        Space { may_grow: true, ..self }
+    }
+
+    /// Frees the large shapes, such as lanes and cards, but not what is drawn on them.
+    #[must_use]
+    pub fn over_surfaces(mut self) -> Space {
+        self.marks.retain(|mark| mark.height <= LINE_HEIGHT_MAX || mark.width * mark.height < SURFACE_AREA_MIN);
+        self
     }
 
     /// Returns a picture's free space. Everything except backgrounds counts as occupied.
@@ -118,11 +137,11 @@ impl Space {
     }
 
     /// Returns the cost and area of the best free position within `reach` of a target. The area is either inside the
-    /// target or at least `gap` away from it. If `gap` is not 0, the area may extend below the picture.
+    /// target or at least `gap` away from it.
     pub fn near(&self, target: Area, size: Size, gap: f32, reach: f32) -> Option<(f32, Area)> {
         let around = target.inset(-reach - size.width, -reach - size.height);
         let taken: Vec<&Area> = self.marks.iter().chain(&self.wires).filter(|area| area.overlaps(around)).collect();
-        let room = Area { height: self.room.height + if gap == 0.0 { 0.0 } else { size.height + gap }, ..self.room };
+        let room = Area { height: self.room.height + if self.may_grow { size.height + gap } else { 0.0 }, ..self.room };
         let mut best: Option<(f32, Area)> = None;
         // Remember the last obstacle, because it is likely to block the next candidate too.
         let mut obstacle: Option<&Area> = None;
@@ -177,7 +196,7 @@ impl Space {
 
 fn is_background(part: &Part, area: Area) -> bool {
     let is_pale = part.fill.is_none_or(|fill| fill.0 == Tone::Panel || matches!(fill.1, Shade::Trace | Shade::Wash));
-    is_pale && area.width * area.height >= MARK_AREA_MAX && area.height > 26.0
+    is_pale && area.width * area.height >= MARK_AREA_MAX && area.height > LINE_HEIGHT_MAX
 }
 
 /// Returns candidate positions along one axis: centered on the target, next to either end, and on the grid.

@@ -41,7 +41,7 @@ pub fn add(picture: &mut Picture, notes: &[Note]) {
             Item::new(format!("figure-note:{index}")).label(format!("{}: {}", note.target, note.text)).floating();
 
         // Choose the position with the lowest cost. A note that fits nowhere becomes a footnote.
-        let space = Space::of(picture);
+        let space = Space::of(picture).growing();
         let in_rows = in_rows(picture, &space, &note.text, target);
         let places = beside(&space, &note.text, target).into_iter().chain(in_rows);
         let Some(Callout { parts, gap, .. }) = places.min_by(|one, other| one.cost.total_cmp(&other.cost)) else {

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::opening::Opening;
 use super::review::review;
-use crate::annotations::CALLOUT;
+use crate::callout::CALLOUT;
 
 const SIZE: Size = Size::new(560.0, 300.0);
 /// A learner's pace in technical text, and the time to take in a picture, meet a goal or answer a prediction.
