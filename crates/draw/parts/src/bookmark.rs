@@ -3,6 +3,7 @@
 use picture::{Area, Outline, Part, Point, Size, Tone, point};
 
 use crate::Face;
+use crate::client::{self, State};
 
 /// The flag of a lane with large records, which hangs below it, and the one that overlaps its lane.
 pub const LARGE: Size = Size::new(26.0, 34.0);
@@ -23,10 +24,12 @@ impl Bookmark {
         flag.width.max(self.face.width(12.0) + 3.0)
     }
 
-    /// Draws the flag, and the stem that leads to it from `top` across a lane that ends at `bottom`.
-    pub fn parts(&self, flag: Area, top: Point, bottom: f32) -> [Part; 3] {
+    /// Draws the flag, and the stem that leads to it from `top` across a lane that ends at `bottom`. The flag of a
+    /// consumer that has stopped looks like its avatar.
+    pub fn parts(&self, flag: Area, top: Point, bottom: f32, consumer: State) -> [Part; 3] {
         let is_large = flag.height >= LARGE.height;
-        let (fill, ink) = if self.is_hollow { (Tone::Panel, self.tone) } else { (self.tone, Tone::Panel) };
+        let has_stopped = !matches!(consumer, State::Running | State::New);
+        let tone = if has_stopped { Tone::Dim } else { self.tone };
         let weight = match (self.is_hollow, is_large) {
             (true, _) => 1.5,
             (false, true) => 2.5,
@@ -36,8 +39,13 @@ impl Bookmark {
         // A flag that has been pushed aside is tied to its stem along its top edge.
         let turn = point(top.x, if is_large { bottom.max(flag.y) } else { flag.y });
         let knot = point(top.x.clamp(flag.x + 2.0, flag.right() - 2.0), flag.y);
-        let stem = Part::line([top, turn, turn, knot], self.tone, weight);
-        let cloth = Part::outline(flag, Outline::Flag).fill(fill).stroke(self.tone, 1.5);
+        let stem = Part::line([top, turn, turn, knot], tone, weight);
+        let cloth = Part::outline(flag, Outline::Flag).stroke(tone, 1.5);
+        let (cloth, ink) = match (has_stopped, self.is_hollow) {
+            (true, _) => client::paint(cloth, consumer),
+            (false, true) => (cloth.fill(Tone::Panel), tone),
+            (false, false) => (cloth.fill(tone), Tone::Panel),
+        };
         [cloth, stem, self.face.part(flag.at(0.5, 0.42), flag.height * 0.56, ink)]
     }
 }

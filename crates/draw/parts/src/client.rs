@@ -26,19 +26,23 @@ pub enum State {
 /// Draws an avatar. One that waits has a [`ring`], with the share of its wait that remains.
 pub fn avatar(face: &Face, center: Point, radius: f32, state: State, wait: Option<f32>) -> Vec<Part> {
     let core = if wait.is_some() { radius * 0.8 } else { radius };
-    let disc = Part::circle(center, core);
-    let broken = |disc: Part| disc.fill(Tone::Bad.shade(Shade::Wash)).stroke(Tone::Bad, 1.5).dash(Dash::Dashed);
-    let (disc, ink) = match state {
-        State::Running => (disc.fill(Tone::Ink), Tone::Panel),
-        State::New => (disc.fill(Tone::Accent), Tone::Panel),
-        State::Paused => (disc.fill(Tone::Lane.shade(Shade::Tint)), Tone::Dim),
-        State::Crashed | State::Fenced => (broken(disc), Tone::Dim),
-        State::Absent => (disc.stroke(Tone::Wire, 1.5).dash(Dash::Dashed), Tone::Dim),
-    };
+    let (disc, ink) = paint(Part::circle(center, core), state);
     let mut parts = vec![disc, face.part(center, core * 1.08, ink)];
     parts.extend(wait.into_iter().flat_map(|left| ring(center, radius, left)));
     parts.extend(sign(center, radius, state));
     parts
+}
+
+/// Colors a shape that stands for a client. Also returns the tone of the face on it.
+pub(crate) fn paint(shape: Part, state: State) -> (Part, Tone) {
+    let broken = |shape: Part| shape.fill(Tone::Bad.shade(Shade::Wash)).stroke(Tone::Bad, 1.5).dash(Dash::Dashed);
+    match state {
+        State::Running => (shape.fill(Tone::Ink), Tone::Panel),
+        State::New => (shape.fill(Tone::Accent), Tone::Panel),
+        State::Paused => (shape.fill(Tone::Lane.shade(Shade::Tint)), Tone::Dim),
+        State::Crashed | State::Fenced => (broken(shape), Tone::Dim),
+        State::Absent => (shape.stroke(Tone::Wire, 1.5).dash(Dash::Dashed), Tone::Dim),
+    }
 }
 
 /// The small disc on an avatar's corner that says why it has stopped.

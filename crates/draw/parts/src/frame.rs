@@ -32,9 +32,11 @@ impl Frame {
         Frame { title: vec![title.into()], note, ..Frame::default() }
     }
 
-    /// The width of its icon and its longest title in a wide frame.
+    /// The width of its icon and its longest title in a wide frame. All digits count as equally wide, so that numbered
+    /// frames of one size look alike.
     pub fn title_width(&self) -> f32 {
-        self.icon.map_or(0.0, |_| ICON_ROOM) + Font::bold(15.0).widest(self.title.first())
+        let title = self.title.first().map(|title| title.replace(|sign: char| sign.is_ascii_digit(), "4"));
+        self.icon.map_or(0.0, |_| ICON_ROOM) + Font::bold(15.0).widest(title.as_ref())
     }
 
     pub fn outline(&self, area: Area) -> Part {

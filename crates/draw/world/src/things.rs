@@ -239,7 +239,7 @@ pub struct Mark {
     pub item: Item,
     pub offset: u64,
     pub bookmark: Bookmark,
-    /// The id of the client whose wire starts here, if that stands below a single lane.
+    /// The id of the consumer whose position it is. If that stands below a single lane, its wire starts here.
     pub client: Option<String>,
     /// Wordings of what stands beside it, the longest first.
     pub caption: Vec<String>,

@@ -7,8 +7,6 @@ use picture::Tone;
 use viewkit::Run;
 use viewkit::logs::{Log, Topic};
 
-use crate::words;
-
 /// How the picture presents a kind of span.
 pub trait Marking {
     fn tone(self) -> Tone;
@@ -33,7 +31,8 @@ impl Marking for Kind {
             Kind::Replayed => trn!(count = records, "{records} read again", "{records} read again"),
             _ => trn!(count = records, "{records} processed twice", "{records} processed twice"),
         };
-        vec![long, words::twice(records)]
+        // Translators: Stands below a bracket around records that were read or processed twice. There is little room.
+        vec![long, tr!("twice" as "below records").to_owned()]
     }
 
     fn wording_with(self, records: u64, consumer: &str) -> String {

@@ -84,3 +84,13 @@ fn two_coordinator_lookups_fit_a_low_slide_without_being_scaled() {
     assert_eq!(check::flaws(&picture, &[]), []);
     assert!(picture.item("coordinator").is_some() && picture.item("run-1/coordinator").is_some());
 }
+
+#[test]
+fn a_low_protocol_panel_keeps_a_row_for_each_of_three_members() {
+    let (_, mut player) = at_step("change-the-protocol", "converted");
+    for height in [300.0, 380.0, 470.0] {
+        let picture = player.picture(Size::new(351.0, height)).expect("the view is loaded");
+        let rows = picture.items.iter().filter(|item| item.tone_as("lists").is_some());
+        assert_eq!(rows.count(), 3, "{height}");
+    }
+}

@@ -246,3 +246,26 @@ fn the_list_of_what_a_producer_sent_does_not_take_its_verdicts_color() {
     assert!(texts(item(&picture, "received")).contains(&"In order".to_owned()));
     assert_eq!(picture.tone_of("received"), Some(Tone::Ink));
 }
+
+#[test]
+fn a_callout_leaves_the_wires_free() {
+    let picture = solved("placement-and-locality", "local-reads");
+    let callout = item(&picture, "callout").parts[0].bounds();
+    let rate = picture.items.iter().find(|item| texts(item).iter().any(|text| text.starts_with("Local fetch")));
+    let rate = rate.expect("the wires have a label").bounds();
+    assert!(callout.y > rate.bottom(), "{callout:?} lies between the brokers and {rate:?}");
+}
+
+#[test]
+fn a_producer_below_a_lane_does_not_point_at_a_bookmark() {
+    let picture = solved("exactly-once", "billed-twice");
+    let wire =
+        picture.items.iter().find(|item| item.id.contains("shop") && matches!(item.parts[0].shape, Shape::Line(..)));
+    let wire = wire.expect("the producer has a wire").parts[0].shape.clone();
+    let Shape::Line(points, _) = wire else { panic!("a wire is a line") };
+    let flags =
+        picture.items.iter().filter(|item| item.id.starts_with("committed:") || item.id.starts_with("position:"));
+    let distances =
+        Vec::from_iter(flags.map(|flag| (flag.parts[0].bounds().center().x - points[points.len() - 1].x).abs()));
+    assert!(distances.len() == 2 && distances.iter().all(|distance| *distance >= 24.0), "{distances:?}");
+}

@@ -40,3 +40,26 @@ fn every_figure_is_legible_at_every_width() {
     }
     assert!(reports.is_empty(), "{}", reports.join("\n"));
 }
+
+fn drawn(text: &str, width: f32) -> Picture {
+    Still::new(text, None, None).expect("the figure is valid").picture(width, None)
+}
+
+#[test]
+fn the_bookmark_of_a_crashed_consumer_looks_like_its_avatar() {
+    for view in ["topic", "group"] {
+        let text = format!(
+            "{view} until=12s\ntopic orders partitions=2\ngroup A,B\nproducer shop\n\
+             8s shop send orders alice,bob\n10s B crash"
+        );
+        let picture = drawn(&text, 700.0);
+        let flag = |consumer: &str| {
+            let words = format!("{consumer} is at offset");
+            let own = picture.items.iter().find(|item| item.label.as_ref().is_some_and(|it| it.contains(&words)));
+            own.expect("the consumer has a bookmark").parts[0].fill
+        };
+        let avatar = picture.item("consumer:B").expect("it is drawn").parts[1].fill;
+        assert_eq!(flag("B"), avatar, "{view}");
+        assert_ne!(flag("A"), avatar, "{view}");
+    }
+}

@@ -93,7 +93,7 @@ impl Grid {
         let tag = Size::new(tag::width(&tag::short_name(highest as u32), height), height);
         let note = if assignment.has_notes && height > 20.0 { NOTE_WIDTH } else { 0.0 };
         let pitch = (tag.width + GAP).max(note);
-        let last = tag.width.max(note - PADDING / 2.0);
+        let last = tag.width.max(note);
 
         // The members keep their least width, and the tags wrap until they fit the rest.
         let margins = group.gutter + if is_apart { 2.0 * PADDING } else { PADDING };

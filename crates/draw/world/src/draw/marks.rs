@@ -65,7 +65,7 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
         let below =
             Area { y: placed.track.bottom(), height: plan.style.below(placed.lane) - placed.lane.foot, ..placed.area };
         for (mark, flag) in placed.lane.marks.iter().zip(flags) {
-            picture.add(flagged(placed, mark, *flag, below, &mut taken));
+            picture.add(flagged(plan, placed, mark, *flag, below, &mut taken));
         }
         let mut spans = Vec::new();
         for own in &placed.lane.brackets {
@@ -98,7 +98,7 @@ pub fn draw(picture: &mut Picture, plan: &Plan<'_>) {
     }
 }
 
-fn flagged(placed: &PlacedLane<'_>, mark: &Mark, flag: Area, below: Area, taken: &mut Taken) -> Item {
+fn flagged(plan: &Plan<'_>, placed: &PlacedLane<'_>, mark: &Mark, flag: Area, below: Area, taken: &mut Taken) -> Item {
     let item = mark.item.clone().inside(&placed.lane.item.id).awaiting(Some(placed.lane.item.id.clone())).floating();
     if flag.width == 0.0 {
         return item.with(Part::rect(flag, 0.0)).omitting(1, "position");
@@ -112,7 +112,10 @@ fn flagged(placed: &PlacedLane<'_>, mark: &Mark, flag: Area, below: Area, taken:
         [at(0.0).end(), at(1.0)]
     };
     let caption = taken.place(below, mark.caption.iter().flat_map(beside));
-    item.with_all(mark.bookmark.parts(flag, top, placed.track.bottom())).with_all(caption)
+    let mut members = plan.world.groups.iter().flat_map(|group| &group.members);
+    let consumer = mark.client.as_ref().and_then(|id| members.find(|member| member.item.id == *id));
+    let state = consumer.and_then(|consumer| consumer.state).unwrap_or_default();
+    item.with_all(mark.bookmark.parts(flag, top, placed.track.bottom(), state)).with_all(caption)
 }
 
 /// A bracket in the first row in which it crosses no other and has room for its caption. Without such a row, it is not

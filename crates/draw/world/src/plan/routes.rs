@@ -15,6 +15,8 @@ const RAIL: f32 = 7.0;
 const FAN_MAX: usize = 12;
 /// The same for the wires of several fans, which cross each other.
 const CROSSING_MAX: usize = 4;
+/// The least distance between the end of a writer's wire and the middle of a bookmark.
+const FLAG_DISTANCE: f32 = 24.0;
 /// How far a record's badge reaches above it.
 const BADGE_ROOM: f32 = 9.0;
 
@@ -83,12 +85,14 @@ impl<'a> Plan<'a> {
     /// Whether the clients on one side of a topic share a rail, in place of a fan of wires each.
     pub(crate) fn has_rail(&self, topic: &PlacedTopic, is_writing: bool) -> bool {
         let lanes = self.lanes().iter().filter(|lane| lane.topic == topic.place).count();
-        let users = self.world.groups.iter().filter(|group| {
-            let topics = if is_writing { &group.writes } else { &group.reads };
-            topics.contains(&topic.place)
-        });
-        let users = users.count();
+        let users = self.user_count(topic.place, is_writing);
         lanes > FAN_MAX || (lanes > 1 && users > 1 && lanes * users > CROSSING_MAX)
+    }
+
+    /// The number of groups that write to a topic, or that read it.
+    fn user_count(&self, topic: usize, is_writing: bool) -> usize {
+        let lists = self.world.groups.iter().map(|group| if is_writing { &group.writes } else { &group.reads });
+        lists.filter(|topics| topics.contains(&topic)).count()
     }
 
     /// The middle and the radius of a producer's hash dial.
@@ -125,9 +129,8 @@ impl<'a> Plan<'a> {
         let height = self.tile().height.min(46.0);
 
         // Among several writers, it would seem to belong to the one that is nearest to the lane.
-        let writers = self.world.groups.iter().filter(|group| group.writes.contains(&lane.topic));
         let level = client.block.center.y.max(client.block.area.y + height / 2.0 + BADGE_ROOM);
-        let y = if writers.count() > 1 { level } else { lane.area.center().y };
+        let y = if self.user_count(lane.topic, true) > 1 { level } else { lane.area.center().y };
         let step = Area::around(point(door - width / 2.0 - 2.0, y), width, height);
         let is_free = self.clients().all(|other| {
             let block = &other.block;
@@ -278,6 +281,16 @@ impl<'a> Plan<'a> {
             let own = flags.find(|(mark, _)| mark.client.as_ref() == Some(&client.client.item.id));
             end =
                 own.map_or(end, |(_, flag)| point(flag.center().x, if has_words_below { edge } else { flag.bottom() }));
+        }
+
+        // A writer's wire must not seem to point at a bookmark.
+        if is_writing && side == Bearing::Below {
+            let last = self.lanes().iter().rfind(|lane| lane.topic == topic.place);
+            let flags = last.map(|lane| self.flags(lane)).unwrap_or_default();
+            let is_clear = |x: &f32| flags.iter().all(|flag| (flag.center().x - x).abs() >= FLAG_DISTANCE);
+            let nearby = [0.0, -1.0, 1.0, -2.0, 2.0].map(|steps| end.x + steps * FLAG_DISTANCE * 1.5);
+            let mut on_frame = nearby.into_iter().filter(|x| (frame.x + 24.0..=frame.right() - 24.0).contains(x));
+            end.x = on_frame.find(is_clear).unwrap_or(end.x);
         }
         if is_writing { wire::down(start, end) } else { wire::down(end, start).into_iter().rev().collect() }
     }

@@ -84,6 +84,8 @@ fn wire(model: &Model<'_>, client: &Client<'_>, flow: &Flow, route: &[Point]) ->
     let look = match flow.crosses_racks {
         _ if fails => Look::Cut,
         Some(true) => Look::Accented,
+        // Where the question is who serves a client, its wires stand out from those of replication.
+        Some(false) if model.shows("rates") => Look::Carrying(Tone::Ink),
         _ => Look::Resting,
     };
     let arrow = wire::part(route.to_vec(), look, true);

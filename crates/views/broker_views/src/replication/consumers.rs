@@ -95,7 +95,8 @@ fn describe(model: &Model<'_>, now: &ConsumerSnapshot, client: &mut Client, topi
     item.names.extend([reader, &now.name].map(|name| (format!("position:{name}"), Tone::Ink)));
     let item = item.label(tr!("{consumer} is at offset {offset}", consumer = client.name, offset = at.position));
     let bookmark = Bookmark { face: client.face.clone(), is_hollow: false, tone: Tone::Ink };
-    topics[place].lanes[0].marks.push(Mark { item, offset: at.position, bookmark, client: None, caption: Vec::new() });
+    let client = Some(client.item.id.clone());
+    topics[place].lanes[0].marks.push(Mark { item, offset: at.position, bookmark, client, caption: Vec::new() });
 }
 
 /// The records that a consumer has read last. One that it reads at this moment travels to it.

@@ -4,6 +4,7 @@
 use super::widgets::line;
 use parts::Face;
 use parts::bookmark::{self, Bookmark};
+use parts::client;
 use std::ops::Range;
 use viewkit::Font;
 
@@ -119,7 +120,7 @@ pub fn draw(picture: &mut Picture, pins: &[Pin], row: Area, parent: &str, tip: &
         let at = tip(pin.offset);
         let (flag, rest) = Area { height: PIN, ..span.column_of(row) }.split_left(lead(pin), gap::SMALL);
         let mark = match bookmark(pin) {
-            Some(bookmark) => bookmark.parts(flag, at, row.y).into(),
+            Some(bookmark) => bookmark.parts(flag, at, row.y, client::State::Running).into(),
             None => vec![Part::line([at, point(at.x, row.y + 2.0)], pin.tone, 2.0)],
         };
         let words = line(rest.at(0.0, 0.5), &[&pin.words, &grouped(pin.offset)], Font::SMALL_BOLD, rest.width + 1.0);

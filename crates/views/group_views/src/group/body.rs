@@ -288,7 +288,11 @@ fn panel_share(model: &Model<'_>, height: f32, wanted: f32) -> f32 {
         _ if model.input.subject.may_adjust("commands") && height < BUTTONS_FIRST_BELOW => 0.0,
         _ => 0.46,
     };
-    let least = (height * share).min(preferred).max(history::HEIGHT_MIN + gap::LARGE);
+    let floor = match ownership::aspect(model.input.subject) {
+        Aspect::Protocols => rows::least_height(model).min(height / 2.0),
+        _ => 0.0,
+    };
+    let least = (height * share).min(preferred).max(history::HEIGHT_MIN.max(floor) + gap::LARGE);
     (preferred + spare).max(least)
 }
 

@@ -84,10 +84,12 @@ fn bookmark(model: &Model<'_>, group: &Group, row: usize) -> Option<Mark> {
         None => place.unowned_since.map(|_| tr!("Group {group} has committed offset {offset}", group = name))?,
     };
     let tone = if state_of(model, row) == tag::State::Moved { Tone::Accent } else { Tone::Ink };
-    let face = holder.filter(|_| !model.ledger.is_shared).map_or_else(Face::default, |client| client.face.clone());
+    let owner = holder.filter(|_| !model.ledger.is_shared);
+    let face = owner.map_or_else(Face::default, |client| client.face.clone());
+    let client = owner.map(|client| client.item.id.clone());
     let item = Item::new(format!("position:{}:{name}", model.ledger.rows[row].partition)).named("position", tone);
     let bookmark = Bookmark { face, is_hollow: holder.is_none(), tone };
-    Some(Mark { item: item.label(label), offset, bookmark, client: None, caption: Vec::new() })
+    Some(Mark { item: item.label(label), offset, bookmark, client, caption: Vec::new() })
 }
 
 /// What a log holds at an offset. A settled record is drawn in the state `usual`.

@@ -10,6 +10,7 @@ use super::model::Model;
 pub const TITLE: f32 = 28.0;
 /// The least and the most height of a row.
 const ROW: (f32, f32) = (20.0, 52.0);
+const ROWS_MIN: usize = 3;
 
 /// The room that the margins of a picture leave.
 pub fn within_margins(size: Size) -> Area {
@@ -20,6 +21,11 @@ pub fn within_margins(size: Size) -> Area {
 /// The height of a panel with a title and a row for each member.
 pub fn height(model: &Model<'_>) -> f32 {
     TITLE + ROW.1 + 28.0 * model.members.len().min(32) as f32
+}
+
+/// The least height of such a panel. It has a row for a few members, and one that counts the others.
+pub fn least_height(model: &Model<'_>) -> f32 {
+    TITLE + gap::MEDIUM + ROW.0 * model.members.len().min(ROWS_MIN) as f32
 }
 
 /// Adds the simulated time at the right end of a line, and returns what is left of the line.

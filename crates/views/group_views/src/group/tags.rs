@@ -299,7 +299,7 @@ impl Tags<'_> {
         };
         let has_ended = model.seat_of(member).is_some_and(|index| model.members[index].client.has_ended());
         let note = match is_lost || has_ended {
-            true => Status::new(tr!("Cache lost"), Tone::Bad).or(tr!("Cold" as "cache")),
+            true => Status::new(tr!("Cache lost"), Tone::Bad).or(tr!("No cache")).or(tr!("Cold" as "cache")),
             false => Status::new(tr!("Cached"), Tone::Dim).or(tr!("Warm" as "cache")),
         };
         tag.item.label.iter_mut().for_each(|label| *label += &tr!(", {detail}", detail = note.wordings[0]));
