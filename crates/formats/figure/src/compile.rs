@@ -35,7 +35,7 @@ use layers::listed;
 pub use cluster::usual_assignment;
 pub use configs::check_configs;
 pub use cursor::Cursor;
-pub use rehearsal::{Cue, Rehearsed, gap, initial_state, rehearse};
+pub use rehearsal::{Cue, Rehearsal, Rehearsed, gap, initial_state, rehearse};
 pub use sending::{ENDLESS, numbered_values};
 pub use stage::ActionCompiler;
 
@@ -43,15 +43,34 @@ pub use stage::ActionCompiler;
 const MANY_RECORDS: u64 = 50;
 
 pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter) -> Result<Compiled, Vec<Diagnostic>> {
+    check(sides, &mut report)?;
+    let mut rehearsed = Vec::new();
     for story in sides {
-        check_configs(story, &mut report);
-        check_times(story, &mut report);
+        let side = rehearse(story, None, &mut report).await;
+        rehearsed.push(report.take(side));
     }
-    report.clone().finish()?;
+    assemble(sides, rehearsed, variants, report)
+}
+
+/// Runs the checks that must pass before anything is simulated.
+pub fn check(sides: &[Story], report: &mut Reporter) -> Result<(), Vec<Diagnostic>> {
+    for story in sides {
+        check_configs(story, report);
+        check_times(story, report);
+    }
+    report.clone().finish().map(drop)
+}
+
+/// Adds the times and the display options to the sides' runs. A side is `None` if its error is in `report`.
+pub fn assemble(
+    sides: &[Story],
+    rehearsed: Vec<Option<Rehearsed>>,
+    variants: &Variants,
+    mut report: Reporter,
+) -> Result<Compiled, Vec<Diagnostic>> {
     let (story, mut runs, mut rest, mut last_action) = (&sides[0], Vec::new(), 0, None);
-    for (side, story) in sides.iter().enumerate() {
-        let rehearsed = rehearse(story, None, &mut report).await;
-        if let Some(Rehearsed { scenario, rest: end, last_action: last, .. }) = report.take(rehearsed) {
+    for (side, (story, rehearsed)) in sides.iter().zip(rehearsed).enumerate() {
+        if let Some(Rehearsed { scenario, rest: end, last_action: last, .. }) = rehearsed {
             warn_of_empty_inputs(story, &scenario, &mut report);
             last_action.get_or_insert(last);
             rest = rest.max(end);

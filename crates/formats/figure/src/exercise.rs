@@ -5,14 +5,16 @@
 //! The learner's actions are compiled in the same way as the author's actions.
 
 mod answers;
-mod attempts;
 mod checking;
+mod excerpts;
+mod goals;
 mod hashing;
 mod offers;
 mod outline;
 mod planning;
+mod progress;
 mod reasons;
-mod takes;
+mod sections;
 mod wording;
 
 use engine::Duration;
@@ -21,6 +23,7 @@ use crate::figure::Figure;
 use crate::output::Compiled;
 pub use offers::Offer;
 use outline::Outline;
+use progress::Progress;
 pub use reasons::Reason;
 
 /// An exercise that has been simulated to find its timing, correct answers and solutions.
@@ -47,6 +50,8 @@ pub struct Section {
     pub scene: RunExcerpt,
     /// The simulation run after the section's actions.
     pub result: RunExcerpt,
+    /// For a goal, the figure that the learner's actions are added to.
+    before: Option<Progress>,
 }
 
 #[derive(Clone, Debug)]

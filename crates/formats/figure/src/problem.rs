@@ -22,6 +22,9 @@ impl Place {
     }
 }
 
+/// A result, or all the reasons why there is none.
+pub type Checked<T> = Result<T, Vec<Diagnostic>>;
+
 /// Collects diagnostics in text order. Only one is kept per position, because the text is checked once for each switch
 /// value and would report the same error again.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -37,6 +40,11 @@ impl Reporter {
 
     pub fn warn(&mut self, problem: Diagnostic) {
         insert(&mut self.warnings, Diagnostic { severity: Severity::Warning, ..problem });
+    }
+
+    pub fn include(&mut self, other: Reporter) {
+        other.errors.into_iter().for_each(|error| self.error(error));
+        other.warnings.into_iter().for_each(|warning| self.warn(warning));
     }
 
     /// Returns the value of `result`, or records its error and returns `None`.

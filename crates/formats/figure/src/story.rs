@@ -90,9 +90,6 @@ pub struct Story {
     /// The consumers. The options of a group member include the options of its group.
     pub consumers: Vec<Thing>,
     pub acts: Vec<Act>,
-    /// The actions to simulate instead of those in `acts`. `acts` still determines which brokers, topics and clients
-    /// exist, and how they are configured.
-    pub played: Option<Vec<Act>>,
     /// The ids of all brokers, in ascending order. Never empty after parsing has finished.
     pub broker_ids: Vec<u32>,
     pub has_note_on_broker: bool,
@@ -127,7 +124,6 @@ impl Story {
             groups,
             consumers,
             acts,
-            played: None,
             broker_ids: Vec::new(),
             has_note_on_broker: false,
             first_section_line: None,
@@ -153,10 +149,6 @@ impl Story {
     /// Returns the id of the view that decides the defaults, such as the partition count.
     pub fn defaults(&self) -> &'static str {
         if self.infers { self.view_id() } else { usual(OVERVIEW.spellings) }
-    }
-
-    pub fn played(&self) -> &[Act] {
-        self.played.as_ref().unwrap_or(&self.acts)
     }
 
     pub fn view_id(&self) -> &'static str {

@@ -131,7 +131,7 @@ fn is_only_about_positions(story: &Story) -> bool {
     count("offset") > 1
         && count(SHARES_OFFSET) == 0
         && count("committed") == 0
-        && story.played.is_none()
+        && story.first_section_line.is_none()
         && listed(items(story.options.of_figure().show), "offsets").is_empty()
 }
 

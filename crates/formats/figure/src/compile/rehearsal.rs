@@ -2,9 +2,11 @@
 //! simulation can show when an action has finished, and therefore when the next action can start.
 
 mod rest;
+mod threads;
 mod waits;
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use course::Diagnostic;
 
@@ -19,51 +21,25 @@ use crate::keys;
 use crate::names::usual;
 use crate::problem::{Place, Reporter};
 use crate::story::{Act, Story, When};
-use crate::verbs::Role;
 use rest::Watch;
+pub use threads::gap;
+use threads::{BEAT, SETTLING, Threads, Turn};
 use waits::Growth;
 
-/// The time between two calls of a producer, and between two looks at a call that has not returned.
-const BEAT: u64 = SECOND / 10;
-/// Enough for a rebalance, or for the controller to notice a dead broker.
-const SETTLING: u64 = 10 * SECOND;
-/// Longer than a client's default timeouts.
-const WAIT_MAX: u64 = 150 * SECOND;
-
-/// Actions that follow one another.
-#[derive(Default)]
-struct Thread<'a> {
-    acts: std::collections::VecDeque<&'a Act>,
-    due: u64,
-    /// The commands that the next action waits for, as indexes into the cues, and until when.
-    awaited: Range<usize>,
-    deadline: u64,
-    has_had_prelude: bool,
-    /// Whether the last action that it has performed added partitions.
-    follows_growth: bool,
-}
-
-impl Thread<'_> {
-    /// A producer makes its calls in order, even if their times are too close for that.
-    fn holds_up(&self, act: &Act, now: u64) -> bool {
-        let is_call = |act: &Act| {
-            [Verb::Begin, Verb::Send, Verb::Tombstone, Verb::Commit, Verb::Abort].into_iter().any(|verb| act.is(verb))
-        };
-        self.acts.front().is_some_and(|own| {
-            let is_under_way = self.due <= now + BEAT && !matches!(own.when, When::At(time) if time > now);
-            is_under_way && own.subjects == act.subjects && is_call(own) && is_call(act)
-        })
-    }
-}
-
-struct Rehearsal<'a> {
-    stage: ActionCompiler<'a>,
+/// A story that has been played up to some of its actions. A copy can go on in another way.
+#[derive(Clone)]
+pub struct Rehearsal {
+    stage: ActionCompiler,
     scenario: Scenario,
     cursor: Cursor,
+    threads: Threads,
     cues: Vec<Cue>,
     watch: Watch,
     growth: Growth,
-    last_action: Option<Range<u64>>,
+    /// The action that was added last.
+    last: Option<Act>,
+    /// When that action begins and ends, once it is under way.
+    last_span: Option<Range<u64>>,
 }
 
 /// A command that was compiled from a line of the figure's text.
@@ -90,50 +66,25 @@ pub struct Rehearsed {
 /// Simulates the story, and returns its scenario with timed commands. `base` is the scenario that the story continues,
 /// if the story does not describe its own initial state.
 pub async fn rehearse(story: &Story, base: Option<&Scenario>, report: &mut Reporter) -> Result<Rehearsed, Diagnostic> {
-    let opening = story.opening();
-    let mut stage = ActionCompiler::new(story, report);
-    stage.story = &opening;
-    let mut scenario = base.cloned().map_or_else(|| cast(&mut stage), Ok)?;
-    let (threads, watch) = threads(story, &mut stage, &mut scenario)?;
-    stage.story = story;
-    let cursor = Cursor::new(&scenario, story.scope.limits()).map_err(|error| locate(&opening, &scenario, error))?;
-    let growth = Growth::default();
-    let mut rehearsal = Rehearsal { stage, scenario, cursor, cues: Vec::new(), watch, growth, last_action: None };
-    for (member, is_established) in opening.consumers.iter().zip(established::of_consumers(&opening)) {
-        let of_group = clients::group_configs(&member.options, is_established);
-        for command in of_group.into_iter().chain(resting::commands(&opening, member)?) {
-            // Every member asks for the commands of its group.
-            if rehearsal.scenario.script.iter().all(|entry| entry.command != command) {
-                rehearsal.give(command, None, member.place).await?;
-            }
-        }
-    }
-    rehearsal.play(threads).await?;
-    let rest = rehearsal.rest().await;
-    // A figure with a known end may not have been simulated at all, and its logs would then seem empty.
-    if story.consumers.iter().any(|consumer| consumer.options.of_consumer().has_offset()) {
-        rehearsal.watch.run(&mut rehearsal.cursor, resting::AFTER_RESET.0, None).await;
-    }
-    resting::check_reached(story, &rehearsal.cursor.simulation, rehearsal.stage.report);
-    rehearsal.report_refusals();
-    let Rehearsal { scenario, cues, last_action, .. } = rehearsal;
-    Ok(Rehearsed { scenario, cues, rest, last_action: last_action.unwrap_or_default() })
+    let story = Rc::new(story.clone());
+    let rehearsal = Rehearsal::new(Rc::clone(&story), base, &story.acts).await?;
+    rehearsal.finish(story, report).await
 }
 
 /// Returns the scenario without its script. This needs no simulation.
 pub fn initial_state(story: &Story) -> Result<Scenario, Diagnostic> {
-    let (opening, mut report) = (story.opening(), Reporter::default());
-    let mut stage = ActionCompiler::new(&opening, &mut report);
+    let mut stage = ActionCompiler::new(Rc::new(story.opening()));
     let mut scenario = cast(&mut stage)?;
-    threads(story, &mut stage, &mut scenario)?;
+    start_streams(story, &story.acts, &mut stage, &mut scenario)?;
     Ok(scenario)
 }
 
 /// The scenario with the clients that are there from the start.
-fn cast(stage: &mut ActionCompiler<'_>) -> Result<Scenario, Diagnostic> {
-    let (story, mut scenario) = (stage.story, cluster::scenario(stage.story));
+fn cast(stage: &mut ActionCompiler) -> Result<Scenario, Diagnostic> {
+    let story = &*stage.story;
+    let mut scenario = cluster::scenario(story);
     for thing in &story.producers {
-        let mut spec = clients::producer(story, &thing.name, &thing.options, stage.report)?;
+        let mut spec = clients::producer(story, &thing.name, &thing.options, &mut stage.report)?;
         if story.view_id() == "keys" && !story.acts.iter().any(|act| act.is(Verb::Send)) {
             let map = keys::of(story, thing)?;
             spec.workload = Some(Workload {
@@ -149,7 +100,7 @@ fn cast(stage: &mut ActionCompiler<'_>) -> Result<Scenario, Diagnostic> {
         scenario.producers.push(spec);
     }
     for (thing, is_established) in story.consumers.iter().zip(established::of_consumers(story)) {
-        match clients::consumer(story, &thing.name, &thing.options, is_established, stage.report)? {
+        match clients::consumer(story, &thing.name, &thing.options, is_established, &mut stage.report)? {
             _ if established::joins_later(story, thing) => {}
             Command::ShareConsumer(spec) => scenario.share_consumers.push(spec),
             Command::Consumer(mut spec) => {
@@ -162,23 +113,22 @@ fn cast(stage: &mut ActionCompiler<'_>) -> Result<Scenario, Diagnostic> {
     Ok(scenario)
 }
 
-/// Every time starts a thread. A stream that is a producer's first action, without a time, becomes its workload.
-fn threads<'a>(
-    story: &'a Story,
-    stage: &mut ActionCompiler<'_>,
+/// Queues the actions. A stream that is a producer's first action, without a time, becomes its workload instead.
+fn start_streams(
+    story: &Story,
+    acts: &[Act],
+    stage: &mut ActionCompiler,
     scenario: &mut Scenario,
-) -> Result<(Vec<Thread<'a>>, Watch), Diagnostic> {
-    let (opening, mut threads, mut watch) = (stage.story, Vec::new(), Watch::new(story));
+) -> Result<(Threads, Watch), Diagnostic> {
+    let opening = Rc::clone(&stage.story);
+    let mut threads = Threads::new(if story.defaults() == "keys" { SECOND } else { BEAT });
+    let mut watch = Watch::new(story);
     watch.has_established_group = scenario.consumers.iter().any(|it| it.established && !it.subscribe.is_empty());
-    let mut thread = Thread { due: if story.defaults() == "keys" { SECOND } else { BEAT }, ..Thread::default() };
-    for act in story.played() {
+    for act in acts {
         let is_first =
             |name: &String| opening.acts_of(act.role, name).next().is_some_and(|first| first.place == act.place);
-        if let When::At(due) = act.when {
-            threads.push(std::mem::replace(&mut thread, Thread { due, ..Thread::default() }));
-        }
         if act.when != When::NextLine || !act.is(Verb::Send) || !act.is_stream() || !act.subjects.iter().all(is_first) {
-            thread.acts.push_back(act);
+            threads.add(act);
             continue;
         }
         for spec in scenario.producers.iter_mut().filter(|spec| act.subjects.contains(&spec.name)) {
@@ -188,14 +138,11 @@ fn threads<'a>(
                 let length = sending::length(&workload);
                 check_end(story, length.unwrap_or(0), act.place)?;
                 watch.expect(length.unwrap_or(0));
-                if thread.acts.is_empty() {
-                    thread.due = thread.due.max(length.unwrap_or(5 * SECOND));
-                }
+                threads.wait_for_stream(length.unwrap_or(5 * SECOND));
                 spec.workload = Some(workload);
             }
         }
     }
-    threads.push(thread);
     Ok((threads, watch))
 }
 
@@ -205,69 +152,121 @@ fn check_end(story: &Story, end: u64, place: Place) -> Result<(), Diagnostic> {
     if has_own_end { Ok(()) } else { check_time(story, end, place) }
 }
 
-impl Rehearsal<'_> {
-    async fn play(&mut self, mut threads: Vec<Thread<'_>>) -> Result<(), Diagnostic> {
-        let story = self.stage.story;
-        while let Some(index) =
-            (0..threads.len()).filter(|it| !threads[*it].acts.is_empty()).min_by_key(|it| threads[*it].due)
-        {
-            let (act, now) = (threads[index].acts[0], threads[index].due);
-            let is_held = story.infers && threads[..index].iter().any(|other| other.holds_up(act, now));
-            let thread = &mut threads[index];
-            let position = act.position.filter(|_| !thread.has_had_prelude);
-            self.advance(now, position, act.place).await?;
-            let is_pending = |index| self.is_pending(&self.cues[index]);
-            let is_early = index == 0 && waits::is_before_groups(story, act, &self.scenario, &self.cursor);
-            if is_early || is_held || (now < thread.deadline && thread.awaited.clone().any(is_pending)) {
-                thread.due += BEAT;
-                continue;
-            }
-            if let Some(due) = self.growth.holds_up(story, act, thread.follows_growth, &self.cursor) {
-                thread.due = due;
-                continue;
-            }
-            let first = self.cues.len();
-            self.time(act, now..now);
-            if !std::mem::take(&mut thread.has_had_prelude) {
-                for name in &act.subjects {
-                    for command in self.stage.prelude(act, name, &self.cursor)? {
-                        self.give(command, position, act.place).await?;
-                    }
+impl Rehearsal {
+    /// Sets up the cluster, and queues the first actions.
+    pub async fn new(story: Rc<Story>, base: Option<&Scenario>, acts: &[Act]) -> Result<Rehearsal, Diagnostic> {
+        let opening = Rc::new(story.opening());
+        let mut stage = ActionCompiler::new(Rc::clone(&story));
+        stage.story = Rc::clone(&opening);
+        let mut scenario = base.cloned().map_or_else(|| cast(&mut stage), Ok)?;
+        let (threads, watch) = start_streams(&story, acts, &mut stage, &mut scenario)?;
+        let cursor = Cursor::new(&scenario, story.scope.limits()).map_err(|it| locate(&opening, &scenario, it))?;
+        stage.story = story;
+        let mut rehearsal = Rehearsal {
+            stage,
+            scenario,
+            cursor,
+            threads,
+            cues: Vec::new(),
+            watch,
+            growth: Growth::default(),
+            last: acts.last().cloned(),
+            last_span: None,
+        };
+        for (member, is_established) in opening.consumers.iter().zip(established::of_consumers(&opening)) {
+            let of_group = clients::group_configs(&member.options, is_established);
+            for command in of_group.into_iter().chain(resting::commands(&opening, member)?) {
+                // Every member asks for the commands of its group.
+                if rehearsal.scenario.script.iter().all(|entry| entry.command != command) {
+                    rehearsal.give(command, None, member.place).await?;
                 }
-                thread.has_had_prelude = self.cues.len() > first;
             }
-            let (pause, patience) = if thread.has_had_prelude {
-                (
-                    if act.role == Role::Broker {
-                        5 * SECOND
-                    } else if act.is(Verb::Restart) {
-                        SECOND
-                    } else {
-                        BEAT
-                    },
-                    WAIT_MAX,
-                )
-            } else {
-                thread.acts.pop_front();
-                thread.follows_growth = act.grows();
-                self.growth.note(act);
-                let length = self.perform(act, position).await?;
-                self.time(act, now..now + length);
-                let (pause, patience) = thread.acts.front().map_or((0, 0), |next| gap(act, next));
-                (length.max(pause), patience)
-            };
-            (thread.due, thread.deadline, thread.awaited) = (now + pause, now + patience, first..self.cues.len());
+        }
+        Ok(rehearsal)
+    }
+
+    /// Queues more actions.
+    pub fn add(&mut self, acts: &[Act]) {
+        acts.iter().for_each(|act| self.threads.add(act));
+        if let Some(last) = acts.last() {
+            self.last = Some(last.clone());
+            self.last_span = None;
+        }
+    }
+
+    /// When the last action begins and ends, if it has been played.
+    pub fn last_action(&self) -> Range<u64> {
+        self.last_span.clone().unwrap_or_default()
+    }
+
+    /// Plays the queued actions that are due no later than `limit`.
+    pub async fn play(&mut self, limit: u64) -> Result<(), Diagnostic> {
+        while let Some(turn) = self.threads.next().filter(|turn| turn.now <= limit) {
+            self.advance(turn.now, turn.position, turn.act.place).await?;
+            if let Some(due) = self.later_time(&turn) {
+                self.threads.postpone(&turn, due);
+                continue;
+            }
+
+            // An action's prelude has to finish first, so the action then gets another turn.
+            let Turn { act, now, position, .. } = &turn;
+            let first = self.cues.len();
+            self.time(act, *now..*now);
+            for name in act.subjects.iter().filter(|_| !turn.has_had_prelude) {
+                for command in self.stage.prelude(act, name, &self.cursor)? {
+                    self.give(command, *position, act.place).await?;
+                }
+            }
+            if self.cues.len() > first {
+                self.threads.await_prelude(&turn, first..self.cues.len());
+                continue;
+            }
+            self.growth.note(act);
+            let length = self.perform(act, *position).await?;
+            self.time(act, *now..now + length);
+            self.threads.complete(&turn, length, first..self.cues.len());
         }
         Ok(())
     }
 
+    /// Returns when to try again, if an action has to wait for something.
+    fn later_time(&mut self, turn: &Turn) -> Option<u64> {
+        let story = &self.stage.story;
+        let is_early = turn.is_untimed() && waits::is_before_groups(story, &turn.act, &self.scenario, &self.cursor);
+        let is_held = story.infers && self.threads.hold_up(turn);
+        let is_awaiting = turn.awaited.clone().any(|index| self.is_pending(&self.cues[index]));
+        if is_early || is_held || is_awaiting {
+            return Some(turn.now + BEAT);
+        }
+        self.growth.holds_up(story, &turn.act, turn.follows_growth, &self.cursor)
+    }
+
+    /// Plays all queued actions, and finds their result. `story` is its own, or a copy that ends at another time.
+    pub async fn finish(mut self, story: Rc<Story>, report: &mut Reporter) -> Result<Rehearsed, Diagnostic> {
+        self.stage.story = Rc::clone(&story);
+        let played = self.play(u64::MAX).await;
+        let mut rest = 0;
+        if played.is_ok() {
+            rest = self.rest().await;
+            // A figure with a known end may not have been simulated at all, and its logs would then seem empty.
+            if story.consumers.iter().any(|consumer| consumer.options.of_consumer().has_offset()) {
+                self.watch.run(&mut self.cursor, resting::AFTER_RESET.0, None).await;
+            }
+            resting::check_reached(&story, &self.cursor.simulation, &mut self.stage.report);
+            self.report_refusals();
+        }
+        let last_action = self.last_action();
+        report.include(self.stage.report);
+        played.map(|()| Rehearsed { scenario: self.scenario, cues: self.cues, rest, last_action })
+    }
+
     /// Returns the time at which the run shows its result.
     async fn rest(&mut self) -> u64 {
-        let story = self.stage.story;
+        let story = &Rc::clone(&self.stage.story);
         let rest = self.watch.rest(&mut self.cursor, &self.stage).await;
 
         // New partitions have no result until the clients use them, so a figure that ends with them waits for that.
-        let ends_with_growth = story.played().last().is_some_and(Act::grows) && !rest::has_known_end(story);
+        let ends_with_growth = self.last.as_ref().is_some_and(Act::grows) && !rest::has_known_end(story);
         let refresh = waits::last_refresh(story, &self.cursor).filter(|_| ends_with_growth);
         let Some(refresh) = refresh.filter(|time| volume::check(&self.scenario, time + SETTLING, story).is_ok()) else {
             return rest;
@@ -281,14 +280,16 @@ impl Rehearsal<'_> {
 
     /// Notes that an action is under way, if it is the last one.
     fn time(&mut self, act: &Act, span: Range<u64>) {
-        if self.stage.story.played().last().is_some_and(|last| last.place == act.place) {
-            self.last_action.get_or_insert(span.clone()).end = span.end;
+        if self.last.as_ref().is_some_and(|last| last.place == act.place) {
+            self.last_span.get_or_insert(span.clone()).end = span.end;
         }
     }
 
     /// Returns how long the action lasts.
     async fn perform(&mut self, act: &Act, position: Option<u64>) -> Result<u64, Diagnostic> {
-        let (story, now, is_wait) = (self.stage.story, self.cursor.now().0, act.verb.does == Verb::Wait);
+        let story = &Rc::clone(&self.stage.story);
+        let now = self.cursor.now().0;
+        let is_wait = act.is(Verb::Wait);
         let mut length = act.options.of_action().time.filter(|_| is_wait).unwrap_or(0);
         for name in act.subjects.iter().filter(|_| !is_wait) {
             if !story.infers {
@@ -330,7 +331,7 @@ impl Rehearsal<'_> {
 
     async fn advance(&mut self, time: u64, position: Option<u64>, place: Place) -> Result<(), Diagnostic> {
         if !self.stage.story.scope.is_playground && time > self.cursor.now().0 + SECOND {
-            volume::check(&self.scenario, time, self.stage.story)?;
+            volume::check(&self.scenario, time, &self.stage.story)?;
         }
         if self.watch.run(&mut self.cursor, time, position).await && self.cues.len() < engine::limits::COMMANDS_MAX {
             return Ok(());
@@ -390,35 +391,4 @@ impl Rehearsal<'_> {
             }
         }
     }
-}
-
-/// Returns the minimum time between two actions, and how long the second action waits for the first to finish.
-pub fn gap(act: &Act, next: &Act) -> (u64, u64) {
-    let is_chained = next.when == When::Chained;
-    let pause = match act.verb.does {
-        _ if act.verb.does == Verb::Wait || next.verb.does == Verb::Wait => 0,
-        _ if act.grows() => 2 * SECOND,
-        _ if act.role == Role::Producer => {
-            if is_chained || act.subjects == next.subjects {
-                BEAT
-            } else {
-                SECOND / 2
-            }
-        }
-        Verb::AddConsumer
-        | Verb::Leave
-        | Verb::LeaveGroup
-        | Verb::Restart
-        | Verb::Kill
-        | Verb::KillLeader
-        | Verb::FailRack
-        | Verb::Start
-        | Verb::Stop
-            if !is_chained =>
-        {
-            SETTLING
-        }
-        _ => SECOND,
-    };
-    (pause, if is_chained || act.subjects == next.subjects { WAIT_MAX } else { SECOND })
 }

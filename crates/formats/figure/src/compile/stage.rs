@@ -4,6 +4,7 @@ mod arrivals;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::rc::Rc;
 
 use course::Diagnostic;
 use engine::command::Reassignment;
@@ -24,7 +25,7 @@ use crate::verbs::Role;
 use crate::vocabulary::DRAIN;
 
 /// The state of the simulated application that uses a client.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Client {
     pub options: Options,
     /// The producer's spec from the running simulation. With `infer=off`, it is used instead of `options`.
@@ -38,25 +39,27 @@ pub struct Client {
     is_gone: bool,
 }
 
-pub struct ActionCompiler<'a> {
-    pub story: &'a Story,
-    pub report: &'a mut Reporter,
+#[derive(Clone)]
+pub struct ActionCompiler {
+    pub story: Rc<Story>,
+    /// The problems that it has found.
+    pub report: Reporter,
     pub clients: BTreeMap<String, Client>,
     pub sent: u64,
 }
 
-impl<'a> ActionCompiler<'a> {
-    pub fn new(story: &'a Story, report: &'a mut Reporter) -> ActionCompiler<'a> {
+impl ActionCompiler {
+    pub fn new(story: Rc<Story>) -> ActionCompiler {
         let mut clients = BTreeMap::new();
         for thing in story.producers.iter().chain(&story.consumers) {
             clients.insert(thing.name.clone(), Client { options: thing.options.clone(), ..Client::default() });
         }
-        ActionCompiler { story, report, clients, sent: 0 }
+        ActionCompiler { story, report: Reporter::default(), clients, sent: 0 }
     }
 
     fn producer(&mut self, name: &str) -> Result<ProducerSpec, Diagnostic> {
         let own = self.clients.entry(name.to_owned()).or_default();
-        own.spec.clone().map_or_else(|| clients::producer(self.story, name, &own.options, self.report), Ok)
+        own.spec.clone().map_or_else(|| clients::producer(&self.story, name, &own.options, &mut self.report), Ok)
     }
 
     /// Returns the commands that must finish before an action starts, such as the stop before a restart.
@@ -76,7 +79,7 @@ impl<'a> ActionCompiler<'a> {
                 // A workload calls `initTransactions` automatically, so only individual sends need this command.
                 let is_due = !own.is_initialized
                     && spec.is_ok_and(|spec| spec.configs.contains_key(TRANSACTIONAL_ID))
-                    && sending::workload(self.story, act, None) == Ok(None);
+                    && sending::workload(&self.story, act, None) == Ok(None);
                 own.is_initialized |= is_due;
                 Vec::from_iter(
                     is_due.then(|| Command::InitTransactions { producer: name.to_owned(), timeout_ms: None }),
@@ -187,10 +190,10 @@ impl<'a> ActionCompiler<'a> {
         own.is_in_transaction &= !(act.is(Verb::Commit) || act.is(Verb::Abort));
         Ok(vec![match act.verb.does {
             Verb::Send | Verb::Tombstone => {
-                let Some(mut workload) = sending::workload(self.story, act, encoding.as_deref())? else {
+                let Some(mut workload) = sending::workload(&self.story, act, encoding.as_deref())? else {
                     let begin = if is_transactional && !own.is_in_transaction { own.begin(name) } else { Vec::new() };
                     return Ok(
-                        [begin, sending::records(self.story, act, name, encoding.as_deref(), &mut self.sent)].concat()
+                        [begin, sending::records(&self.story, act, name, encoding.as_deref(), &mut self.sent)].concat()
                     );
                 };
                 if let Some(warning) = sending::mixed_nulls(act) {
@@ -320,7 +323,7 @@ impl<'a> ActionCompiler<'a> {
             }
             _ => {
                 own.options.extend(options);
-                clients::consumer(self.story, name, &own.options, false, self.report)?
+                clients::consumer(&self.story, name, &own.options, false, &mut self.report)?
             }
         })
     }

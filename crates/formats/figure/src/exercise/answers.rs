@@ -4,10 +4,10 @@ use engine::Time;
 use messages::tr;
 
 use super::hashing::Hashing;
-use super::takes::Planned;
 use super::{Exercise, Reason, RunExcerpt, Section, Task, reasons, wording};
 use crate::expect::{names_same_brokers, names_same_partition};
 use crate::names::is_one_of;
+use crate::problem::Checked;
 use crate::readings::{Readings, is_key_partition};
 use crate::syntax::Term;
 use crate::syntax::choices::Choice;
@@ -59,7 +59,7 @@ pub fn value_label(value: &str) -> &str {
 }
 
 impl Exercise {
-    pub(super) async fn question(&self, term: &Term, section: &Section, scene: Scene) -> Planned<Task> {
+    pub(super) async fn question(&self, term: &Term, section: &Section, scene: Scene) -> Checked<Task> {
         let name = &term.name;
         let Found { value: found, reason, hashing, .. } = self.value(term, &section.result, true).await?;
         let answer = match right_choices(term, &found)[..] {
@@ -95,7 +95,7 @@ impl Exercise {
     }
 
     /// Returns the value that a question asks about. Fails if it differs between compared runs.
-    async fn value(&self, term: &Term, excerpt: &RunExcerpt, needs_reason: bool) -> Planned<Found> {
+    async fn value(&self, term: &Term, excerpt: &RunExcerpt, needs_reason: bool) -> Checked<Found> {
         let (mut values, mut found, mut hashings) = (Vec::new(), Vec::new(), Vec::new());
         let mut is_down = true;
         for side in 0..excerpt.compiled.runs.len() {

@@ -4,9 +4,8 @@ use course::Diagnostic;
 use units::SECOND;
 
 use super::outline::SectionKind;
-use super::takes::{Planned, Played};
 use super::{Exercise, Section, Task, offers, outline};
-use crate::problem::Reporter;
+use crate::problem::{Checked, Reporter};
 use crate::story::{Act, When};
 
 /// The waits that must not be enough to meet a goal: one press of Wait, and a wait beyond the default timeouts.
@@ -55,7 +54,7 @@ impl Exercise {
     }
 
     /// Checks the exercise with one switch set to a non-default value. That value is the last entry of `choices`.
-    async fn check_switch(&self, choices: &[usize]) -> Planned<Vec<Diagnostic>> {
+    async fn check_switch(&self, choices: &[usize]) -> Checked<Vec<Diagnostic>> {
         if self.figure.points() > 0 {
             return self.figure.compile_in_slices(choices).await.map(|_| Vec::new());
         }
@@ -67,16 +66,17 @@ impl Exercise {
         Ok(failed)
     }
 
-    async fn check_goal(&self, index: usize, section: &Section) -> Planned<()> {
+    async fn check_goal(&self, index: usize, section: &Section) -> Checked<()> {
         let Task::Goal { solution, offers, .. } = &section.task else { return Ok(()) };
         let (outline, choices) = (&self.outlines[index], &section.choices);
-        let (place, story) = (outline.head.place, self.figure.sides(choices)?.swap_remove(0));
+        let place = outline.head.place;
+        let before = self.before_goal(index, section, choices).await?;
         let when = When::At(section.scene.compiled.until.0);
         for time in [0].into_iter().chain(WAITS) {
             let acts = Vec::from_iter(offers::wait(time, place).map(|wait| Act { when, ..wait }));
             // If this wait exceeds a figure's limits, the learner cannot wait that long either.
-            let Ok(run) = self.run(index, choices, Played::Instead(&acts)).await else { break };
-            let excerpt = self.excerpt(&run, 0..self.end(&story, index, run.at.0));
+            let Ok(run) = self.settle(&before.with(&|_| acts.clone()), index).await else { break };
+            let excerpt = self.excerpt(&run, 0..self.end(before.story(), index, run.at.0));
             if self.unmet(&outline.lines, choices, &excerpt).await.is_empty() {
                 let hint =
                     "Expect a result that requires an action, or set a time limit with until= on the first line.";

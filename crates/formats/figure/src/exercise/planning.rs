@@ -9,12 +9,12 @@ use units::SECOND;
 
 use super::answers::Scene;
 use super::outline::SectionKind;
-use super::takes::{Planned, Played};
+use super::progress::Progress;
 use super::{Exercise, Move, RunExcerpt, Section, Task, answers, outline};
 use crate::figure::Figure;
 use crate::output::Compiled;
-use crate::problem::Place;
-use crate::story::{Act, Story, When};
+use crate::problem::{Checked, Place};
+use crate::story::{Act, When};
 
 impl Exercise {
     /// Simulates an exercise, starting with the switch values in `choices`. `values` are those of the figure's view.
@@ -31,12 +31,14 @@ impl Exercise {
         if outlines.is_empty() {
             return Err(vec![Place::START.problem("This figure is not an exercise.", "Add a step, ask or goal line.")]);
         }
-        let from = figure.compile_in_slices(choices).await?.from.0;
+        let from = start_of_time_bar(figure, choices).await?;
         let mut exercise = Exercise { figure: figure.clone(), sections: Vec::new(), outlines, values, from };
         let mut choices = choices.to_vec();
         choices.resize(figure.switches().len(), 0);
+        let mut progress = exercise.before(0, &choices).await?;
         for index in 0..exercise.outlines.len() {
-            let section = Box::pin(exercise.section(index, &choices)).await?;
+            progress.play_above(exercise.outlines[index].lines.start).await?;
+            let section = Box::pin(exercise.section(&mut progress, index, &choices)).await?;
             if let Task::Goal { solution, .. } = &section.task {
                 choices = Move::switched(&choices, solution);
             }
@@ -45,20 +47,22 @@ impl Exercise {
         Ok(exercise)
     }
 
-    async fn section(&mut self, index: usize, choices: &[usize]) -> Planned<Section> {
-        let story = self.figure.sides(choices)?.swap_remove(0);
-        let scene = self.scene(&story, index, choices).await?;
+    /// Plans a section, and adds its actions to `progress`.
+    async fn section(&mut self, progress: &mut Progress, index: usize, choices: &[usize]) -> Checked<Section> {
+        let scene = self.scene(progress, index, choices).await?;
         let text = self.outlines[index].head.text.text.clone();
-        let mut section = Section { text, task: Task::Step, choices: choices.to_vec(), result: scene.clone(), scene };
+        let mut section =
+            Section { text, task: Task::Step, choices: choices.to_vec(), result: scene.clone(), scene, before: None };
         if self.outlines[index].is(SectionKind::Goal) {
-            self.solve(&story, index, &mut section).await?;
+            self.solve(progress, index, &mut section).await?;
             return Ok(section);
         }
-        section.result = self.result(&story, index, &section).await?;
+        *progress = self.with_acts(progress, (index, usize::MAX), choices).await?;
+        section.result = self.result(progress, index, &section).await?;
         let head = &self.outlines[index].head;
         if let Some(term) = &head.choices {
             let scene = match index {
-                _ if !self.acts(&story, index).is_empty() => Scene::BeforeActions,
+                _ if !self.acts(progress.story(), index).is_empty() => Scene::BeforeActions,
                 0 => Scene::Setup,
                 _ => Scene::PreviousResult,
             };
@@ -75,8 +79,9 @@ impl Exercise {
     }
 
     /// Simulates up to a section's first action, and assigns a time to that action if necessary.
-    async fn scene(&mut self, story: &Story, index: usize, choices: &[usize]) -> Planned<RunExcerpt> {
-        let run = self.run(index, choices, Played::Instead(&[])).await?;
+    async fn scene(&mut self, progress: &Progress, index: usize, choices: &[usize]) -> Checked<RunExcerpt> {
+        let story = progress.story();
+        let run = self.settle(progress, index).await?;
         let before = self.sections.last().map(|section| section.result.compiled.until.0);
         let is_goal = self.outlines[index].is(SectionKind::Goal);
         // A first question is about the actions above it, so they must have happened.
@@ -101,7 +106,7 @@ impl Exercise {
                 time.saturating_sub(1)
             }
             Some(first) => {
-                let usual = self.run(index, choices, Played::FirstAction).await?.last_action.start;
+                let usual = self.with_acts(progress, (index, 1), choices).await?.start_of_last_action().await?;
                 let waits_for_groups = !self.outlines[index].is(SectionKind::Step)
                     && !story.consumers.is_empty()
                     && story.acts[0].place == first.place;
@@ -115,16 +120,17 @@ impl Exercise {
     }
 
     /// Simulates up to the end of a step or a question.
-    async fn result(&self, story: &Story, index: usize, section: &Section) -> Planned<RunExcerpt> {
+    async fn result(&self, progress: &Progress, index: usize, section: &Section) -> Checked<RunExcerpt> {
         let (outline, choices) = (&self.outlines[index], &section.choices);
-        let run = self.run(index, choices, Played::AllActions).await?;
+        let story = progress.story();
+        let run = self.settle(progress, index).await?;
         let start = section.scene.compiled.until.0;
         let until = |time: u64| self.excerpt(&run, start..self.end(story, index, time.max(start)));
         let may_end_early = outline.is(SectionKind::Step) && index + 1 < self.outlines.len();
         if may_end_early && self.acts(story, index).last().is_some_and(|act| !act.is_stream()) {
             let next = match self.acts(story, index + 1).is_empty() {
                 true => run.last_action.end + SECOND,
-                false => self.run(index + 1, choices, Played::FirstAction).await?.last_action.start,
+                false => self.with_acts(progress, (index + 1, 1), choices).await?.start_of_last_action().await?,
             };
             let early = until(next.saturating_sub(1));
             if next > run.at.0 || self.unmet(&outline.lines, choices, &early).await.is_empty() {
@@ -132,5 +138,15 @@ impl Exercise {
             }
         }
         Ok(until(run.at.0))
+    }
+}
+
+/// A timeline skips the quiet time before its first action, and only a simulation can show when that is.
+async fn start_of_time_bar(figure: &Figure, choices: &[usize]) -> Checked<u64> {
+    let story = figure.sides(choices)?.swap_remove(0);
+    match story.options.of_figure().from {
+        Some(from) => Ok(from.value),
+        None if story.view_id() == "timeline" => Ok(figure.compile_in_slices(choices).await?.from.0),
+        None => Ok(0),
     }
 }

@@ -1,6 +1,8 @@
 //! Converts between engine commands and script lines at a given moment of a simulation run.
 //! A script is the figure text that describes the playground's simulation.
 
+use std::rc::Rc;
+
 use course::Diagnostic;
 use engine::command::SCRIPT_FROM;
 use engine::scenario::Scripted;
@@ -57,7 +59,7 @@ impl Writer {
     pub(super) fn meaning(&self, line: &str) -> Result<Meaning, Diagnostic> {
         let (scope, mut report) = (Scope::playground(Some(self.cursor.names.clone())), Reporter::default());
         let (statements, _) = syntax::statements(&format!("overview\n0s {line}"), &[], scope.limits(), &mut report);
-        let story = read::story(&statements, &[], 0, &scope, &mut report);
+        let story = Rc::new(read::story(&statements, &[], 0, &scope, &mut report));
         check_configs(&story, &mut report);
         report.errors.first().cloned().map_or(Ok(()), Err)?;
         let [act] = &story.acts[..] else {
@@ -68,7 +70,7 @@ impl Writer {
         let is_shared = matches!(act.role, Role::Consumer | Role::Broker) && !act.is(Verb::Create);
         let mut meaning =
             Meaning { prelude: Vec::new(), commands: Vec::new(), shared_role: is_shared.then_some(act.role) };
-        let mut stage = ActionCompiler::new(&story, &mut report);
+        let mut stage = ActionCompiler::new(Rc::clone(&story));
         for name in &act.subjects {
             meaning.prelude.extend(stage.prelude(act, name, &self.cursor)?);
             meaning.commands.extend(stage.commands(act, name, &self.cursor)?);

@@ -26,7 +26,7 @@ const BACKLOG: u64 = 600 * SECOND;
 /// The queue entries that the search may take.
 const ENTRIES: u64 = 150_000;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Watch {
     /// The latest action, or change of a leader, an owner or the like.
     changed: u64,
@@ -92,7 +92,7 @@ impl Watch {
         self.changed = self.changed.max(time);
     }
 
-    pub fn note(&mut self, act: &Act, name: &str, now: u64, stage: &ActionCompiler<'_>) {
+    pub fn note(&mut self, act: &Act, name: &str, now: u64, stage: &ActionCompiler) {
         let options = stage.clients.get(name).map_or(&stage.story.cluster, |client| &client.options);
         let transaction = config(options, "transaction.timeout.ms", 60) + 10 * SECOND;
         let session = config(options, "session.timeout.ms", 45).max(config(options, "consumer.session.timeout.ms", 45));
@@ -105,7 +105,7 @@ impl Watch {
             (Role::Consumer, _) => session,
             (_, Verb::PauseFetching) => config(options, "replica.lag.time.max.ms", 30) * 3 / 2,
             (_, Verb::Reassign | Verb::Throttle) => 600 * SECOND,
-            (Role::Topic, _) => retention(stage.story, &act.options),
+            (Role::Topic, _) => retention(&stage.story, &act.options),
             _ => config(options, "broker.session.timeout.ms", 9),
         };
         self.timeouts.insert(name.to_owned(), now + timeout);
@@ -176,8 +176,8 @@ impl Watch {
     }
 
     /// In whole seconds.
-    pub async fn rest(&mut self, cursor: &mut Cursor, stage: &ActionCompiler<'_>) -> u64 {
-        let (story, is_streaming) = (stage.story, stage.is_streaming());
+    pub async fn rest(&mut self, cursor: &mut Cursor, stage: &ActionCompiler) -> u64 {
+        let (story, is_streaming) = (&stage.story, stage.is_streaming());
         cursor.entries_max = cursor.sequence() + ENTRIES;
         let mut timeout = self.timeouts.values().copied().fold(self.changed, u64::max);
         let is_slow = story.consumers.iter().any(|it| it.options.of_consumer().processing.is_some())

@@ -53,7 +53,7 @@ fn is_established_group_forming(scenario: &Scenario, simulation: &Simulation) ->
 }
 
 /// New partitions that the clients may not know yet.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Growth {
     /// The line of the action that added them. `None` once nothing waits for them.
     line: Option<usize>,

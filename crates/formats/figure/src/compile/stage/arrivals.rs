@@ -22,7 +22,7 @@ use crate::verbs::Role;
 
 const USUAL_PARTITIONS: u32 = 3;
 
-impl ActionCompiler<'_> {
+impl ActionCompiler {
     /// Loads a producer's state from the simulation. A new producer uses the options of the line that mentions it.
     pub(super) fn recall(&mut self, act: &Act, name: &str, cursor: &Cursor) {
         let (own, now) = (self.clients.entry(name.to_owned()).or_default(), cursor.moment());
@@ -57,7 +57,7 @@ impl ActionCompiler<'_> {
         let snapshot = cursor.simulation.snapshot(0);
         let mut commands = if name == act.subjects[0] { self.new_topics(act, &snapshot) } else { Vec::new() };
         let starts_it = matches!(act.verb.does, Verb::Create | Verb::Start | Verb::Restart | Verb::AddConsumer)
-            || (act.role == Role::Producer && sending::workload(self.story, act, None)?.is_some());
+            || (act.role == Role::Producer && sending::workload(&self.story, act, None)?.is_some());
         if starts_it || exists(&snapshot, name) {
             return Ok(commands);
         }
@@ -123,7 +123,7 @@ impl ActionCompiler<'_> {
                 if model != name {
                     spec = ConsumerSpec { copy_to: None, ..variation::copy_member(spec, name.to_owned()) };
                 }
-                return restarts::consumer(self.story, spec, &act.options, self.report).map(Command::Consumer);
+                return restarts::consumer(&self.story, spec, &act.options, &mut self.report).map(Command::Consumer);
             }
             if let Some(spec) = starts.share_consumer(model, now) {
                 let spec = ShareConsumerSpec { name: name.to_owned(), ..spec };
@@ -152,7 +152,7 @@ impl ActionCompiler<'_> {
                 return Err(act.place.problem(format!("{name} has no topic to read."), "Add topics=NAME."));
             }
         }
-        let command = clients::consumer(self.story, name, &options, false, self.report);
+        let command = clients::consumer(&self.story, name, &options, false, &mut self.report);
         self.clients.entry(name.to_owned()).or_default().options = options;
         command
     }

@@ -5,9 +5,10 @@ use course::Diagnostic;
 use moves::actions::Verb;
 
 use super::offers::{self, Offer};
-use super::takes::{Planned, Played};
+use super::progress::Progress;
 use super::{Exercise, Move, RunExcerpt, Section, Task, outline};
-use crate::story::{Act, Story, When};
+use crate::problem::Checked;
+use crate::story::{Act, When};
 use crate::{compile, limits};
 
 impl Exercise {
@@ -23,18 +24,19 @@ impl Exercise {
             return Ok(section.scene.clone());
         };
         let choices = Move::switched(&section.choices, moves);
-        let story = self.figure.sides(&choices)?.swap_remove(0);
-        let written = self.acts(&story, index);
+        let before = self.before_goal(index, section, &choices).await?;
+        let story = before.story();
+        let written = self.acts(story, index);
         let made = Vec::from_iter(pressed(moves).filter_map(|offer| offers.get(offer)));
         let acts = timed(&made, &written, outline);
-        let run = self.run(index, &choices, Played::Instead(&acts)).await?;
+        let run = self.settle(&before.with(&|_| acts.clone()), index).await?;
         let is_action = matches!(last, Move::Act(_));
         if let Some(act) = acts.last().filter(|_| is_action && !pressed(moves).eq(pressed(solution).take(made.len()))) {
             let is_about_it = |it: &&Diagnostic| (it.line, it.column) == (Some(act.place.line), Some(act.place.column));
             run.warnings.iter().find(is_about_it).map_or(Ok(()), |warning| Err(vec![warning.clone()]))?;
         }
         let start = if is_action { run.last_action.start.saturating_sub(1) } else { 0 };
-        let (opened, rest) = (section.scene.compiled.until.0, self.end(&story, index, run.at.0));
+        let (opened, rest) = (section.scene.compiled.until.0, self.end(story, index, run.at.0));
         let rested = self.excerpt(&run, start..rest);
         if self.unmet(&outline.lines, &choices, &rested).await.is_empty() {
             return Ok(RunExcerpt { meets_goal: true, ..rested });
@@ -51,8 +53,19 @@ impl Exercise {
         Ok(self.excerpt(&run, start..end))
     }
 
-    /// Finds the solution of a goal: the fewest possible switch changes, followed by the section's actions.
-    pub(super) async fn solve(&self, story: &Story, index: usize, section: &mut Section) -> Planned<()> {
+    /// Returns the figure at the beginning of a goal. Only other switch values make it start over.
+    pub(super) async fn before_goal(&self, index: usize, section: &Section, choices: &[usize]) -> Checked<Progress> {
+        match &section.before {
+            Some(before) if choices == section.choices => Ok(before.clone()),
+            _ => self.before(index, choices).await,
+        }
+    }
+
+    /// Finds the solution of a goal: the fewest possible switch changes, followed by the section's actions. Afterward,
+    /// `progress` has that solution.
+    pub(super) async fn solve(&self, progress: &mut Progress, index: usize, section: &mut Section) -> Checked<()> {
+        section.before = Some(progress.clone());
+        let story = &progress.story().clone();
         let (outline, acts) = (&self.outlines[index], self.acts(story, index));
         self.check_means(outline, &acts).map_err(|problem| vec![problem])?;
         let offers = offers::around(story, &acts);
@@ -61,8 +74,12 @@ impl Exercise {
         let (settings, mut reasons) = (self.settings(&section.choices), None);
         for switches in settings.iter().take(limits::SETTINGS) {
             let choices = Move::switched(&section.choices, switches);
-            let run = match self.run(index, &choices, Played::AllActions).await {
-                Ok(run) => run,
+            let tried = async || {
+                let solved = self.before_goal(index, section, &choices).await?.with(&|story| self.acts(story, index));
+                Ok((self.settle(&solved, index).await?, solved))
+            };
+            let (run, solved) = match tried().await {
+                Ok(tried) => tried,
                 Err(errors) if switches.is_empty() => return Err(errors),
                 // Some combinations of switch values are invalid.
                 Err(_) => continue,
@@ -79,6 +96,7 @@ impl Exercise {
                 }
                 section.task = Task::Goal { hint: outline.hint.clone(), offers, solution };
                 section.result = RunExcerpt { meets_goal: true, ..excerpt };
+                *progress = solved;
                 return Ok(());
             }
             reasons.get_or_insert([unmet, run.warnings].concat());
