@@ -6,6 +6,7 @@ import { misspelledAttributes } from "./widget/element_attributes.js";
 import { readHeight, reserve } from "./widget/element_box.js";
 import { reclaimChildren } from "./widget/element_children.js";
 import { preloadFigure } from "./widget/element_figure.js";
+import { watchFragments } from "./widget/element_fragments.js";
 import { containInput } from "./widget/element_input.js";
 import { loadCatalog, pageEntries } from "./widget/element_language.js";
 import { hasFigure, loadLessonFile, watchInlineLesson } from "./widget/element_lesson.js";
@@ -75,7 +76,7 @@ class LogariumWidget extends Base {
     this.#build();
     this.#checkAttributes();
     if (!this.#link) this.#parts.poster.show();
-    this.#stopWatching = [this.#memory.watch(), watchScale(this, this.#parts), watchSlide(this), watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
+    this.#stopWatching = [this.#memory.watch(), watchScale(this, this.#parts), watchSlide(this), watchFragments(this, this.#parts.root), watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
     this.#followScheme();
     this.#stopWatching.push(watchInlineLesson(this, (before, after) => this.attributeChangedCallback("script", before, after)));
   }

@@ -6,6 +6,7 @@ pub mod exercise;
 mod keys;
 pub mod run;
 mod sketch;
+mod slider;
 mod view;
 
 use std::cell::{Cell, RefCell};
@@ -68,6 +69,8 @@ pub struct Pieces {
     replays: bool,
     /// Whether the figure's text would give away an answer, and so must not open in the playground yet.
     hides_text: bool,
+    /// In a story without questions and goals, the number of the step on screen and the number of steps.
+    story: Option<(usize, usize)>,
     picture: Html,
     time_bar: Html,
     /// The caption of an exercise's current section.
@@ -172,11 +175,11 @@ async fn load(mount: &Mount) -> Result<FigureWidgetProps, FigureError> {
         let _ = mount.root.set_attribute("data-text", size.name());
     }
     let is_exercise = figure.is_exercise();
-    let view = Part::View(View::from_id(figure.view()).unwrap_or_default());
+    let views = Vec::from_iter(figure.views().filter_map(View::from_id).map(Part::View));
     let player = if is_exercise { Part::Exercise } else { Part::FigurePlayer };
     if figure.sketch().is_none() && !figure.is_key_map() {
         // All downloads start at once. The second request for a part reports its error.
-        for part in [view, player] {
+        for part in views.iter().copied().chain([player]) {
             wasm_bindgen_futures::spawn_local(async move { drop(part.load().await) });
         }
     }
@@ -204,7 +207,9 @@ async fn load(mount: &Mount) -> Result<FigureWidgetProps, FigureError> {
         return Ok(FigureWidgetProps { stage: language.within(|| keys::open(Rc::clone(&state)))?, state });
     }
     player.load().await?;
-    view.load().await?;
+    for view in views {
+        view.load().await?;
+    }
     state.width.set(mount.root.client_width() as f32 - CARD_BORDERS);
     let open = if is_exercise { tables::exercise() } else { tables::figure_player().open };
     Ok(FigureWidgetProps { stage: language::within(language, open(Rc::clone(&state), mount)).await?, state })

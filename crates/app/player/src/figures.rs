@@ -2,6 +2,7 @@
 //! [`crate::Player`]. A key map shows the partition of each key. A sketch is a static diagram.
 
 mod alternatives;
+mod chart;
 mod exercise;
 mod keys;
 mod lead;

@@ -35,4 +35,6 @@ pub(crate) struct ShownRun {
     /// Where the figure opens.
     pub result: Time,
     pub end: Time,
+    /// Its chart, with the curves of the runs before it.
+    pub chart: Option<std::rc::Rc<figure::Chart>>,
 }

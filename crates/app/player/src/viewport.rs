@@ -4,6 +4,7 @@ mod animating;
 mod blend;
 mod building;
 mod fitting;
+mod turn;
 
 use std::rc::Rc;
 
@@ -95,8 +96,8 @@ impl Viewport {
     pub fn set_view(&mut self, view: View) {
         self.options.view = view;
         self.forget_room();
-        self.discard_animation();
-        self.cut();
+        self.invalidate();
+        self.blend.iter_mut().for_each(Blend::turn);
     }
 
     pub fn set_subject(&mut self, mut subject: Subject) {
@@ -107,6 +108,7 @@ impl Viewport {
         if subject.icons == self.options.subject.icons
             && (&subject.focus, &subject.labels, &subject.layers, &subject.options) == (focus, labels, layers, options)
             && subject.earlier_keys == *earlier_keys
+            && subject.direction == self.options.subject.direction
             && subject.faults == *faults
             && subject.language == *language
         {
@@ -232,7 +234,11 @@ impl Viewport {
     /// Lets what is on screen travel to whatever is drawn next, including its headline.
     pub fn blend(&mut self) {
         let from = self.landing.as_ref().map(|landing| landing.tween.end()).or(self.shown.as_ref());
+        let is_turn = self.blend.as_ref().is_some_and(|blend| blend.is_turn);
         self.blend = if self.is_motion_reduced { None } else { from.cloned().map(Blend::new) };
+        if is_turn {
+            self.blend.iter_mut().for_each(Blend::turn);
+        }
         self.headline.release();
         self.touch();
     }

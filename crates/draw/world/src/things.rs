@@ -11,7 +11,7 @@ use parts::record::{Lettering, Record};
 use parts::wire::Look;
 use parts::{Face, Status, client, lane, row, tag};
 use picture::marks::KeyStyle;
-use picture::{Control, Item, Tone};
+use picture::{Control, Direction, Item, Tone};
 
 /// Decides what is folded first: a lower number stays longer, and `None` is never drawn.
 pub type Rank = Option<u16>;
@@ -89,6 +89,27 @@ impl World {
                 }
             }
         }
+    }
+
+    /// Returns it without the clients and brokers that an author has no use for.
+    #[must_use]
+    pub fn directed(mut self, direction: &Direction) -> World {
+        if direction.unused.is_empty() {
+            return self;
+        }
+        self.brokers.retain(|broker| !direction.leaves_out(&broker.item));
+        self.groups.retain_mut(|group| {
+            let was_empty = group.members.is_empty();
+            group.members.retain(|client| !direction.leaves_out(&client.item));
+            was_empty || !group.members.is_empty()
+        });
+        let has_readers = self.groups.iter().any(|group| !group.reads.is_empty());
+        for lane in self.lanes_mut() {
+            lane.marks.retain(|mark| !direction.leaves_out(&mark.item));
+            lane.brackets.retain(|bracket| !direction.leaves_out(&bracket.item));
+            lane.is_read &= has_readers || !lane.marks.is_empty();
+        }
+        self
     }
 
     pub fn lanes_mut(&mut self) -> impl Iterator<Item = &mut Lane> {

@@ -7,6 +7,7 @@ mod cursor;
 mod established;
 pub mod generic;
 mod layers;
+mod look;
 pub mod rates;
 mod rehearsal;
 mod restarts;
@@ -17,20 +18,15 @@ pub mod volume;
 
 use course::Diagnostic;
 use engine::{Duration, InputError, Scenario};
-use moves::actions;
 use units::SECOND;
 
 use crate::limits;
-use crate::options::Given;
 use crate::output::{Compiled, CompiledSide};
 use crate::problem::{Place, Reporter};
 use crate::story::{Story, When, find};
-use crate::syntax::items;
 use crate::variants::Variants;
-use crate::verbs::Role;
-use crate::vocabulary::PANELS;
 pub use layers::OF_EVERY_TOPIC;
-use layers::listed;
+pub use look::{focus, panels};
 
 pub use cluster::usual_assignment;
 pub use configs::check_configs;
@@ -39,9 +35,6 @@ pub use rehearsal::{Cue, Rehearsal, Rehearsed, gap, initial_state, rehearse};
 pub use sending::{ENDLESS, numbered_values};
 pub use stage::ActionCompiler;
 
-/// A `send` counts as large if it has at least this many records. For a stream, ten seconds are counted.
-const MANY_RECORDS: u64 = 50;
-
 pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter) -> Result<Compiled, Vec<Diagnostic>> {
     check(sides, &mut report)?;
     let mut rehearsed = Vec::new();
@@ -49,7 +42,7 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         let side = rehearse(story, None, &mut report).await;
         rehearsed.push(report.take(side));
     }
-    assemble(sides, rehearsed, variants, report)
+    assemble(sides, rehearsed, (variants, None), report)
 }
 
 /// Runs the checks that must pass before anything is simulated.
@@ -62,10 +55,11 @@ pub fn check(sides: &[Story], report: &mut Reporter) -> Result<(), Vec<Diagnosti
 }
 
 /// Adds the times and the display options to the sides' runs. A side is `None` if its error is in `report`.
+/// The options are those of `section`, or else those at the end of the text.
 pub fn assemble(
     sides: &[Story],
     rehearsed: Vec<Option<Rehearsed>>,
-    variants: &Variants,
+    (variants, section): (&Variants, Option<usize>),
     mut report: Reporter,
 ) -> Result<Compiled, Vec<Diagnostic>> {
     let (story, mut runs, mut rest, mut last_action) = (&sides[0], Vec::new(), 0, None);
@@ -101,17 +95,12 @@ pub fn assemble(
         has_actions: sides.iter().any(|side| !side.acts.is_empty()) || options.until.is_some(),
         is_hand_built: !story.infers || story.acts.iter().any(|act| act.is(moves::actions::Verb::Create)),
         last_action: last_action.unwrap_or_default(),
-        layers: layers::of(sides),
-        focus: report.take(focus(story)).flatten(),
-        select: selection(story),
-        headline: headline(story).map(str::to_owned),
-        is_headline_implied: story.options.of_figure().headline.is_none() && headline(story).is_some(),
-        lead: options.lead.map(str::to_owned),
-        panels: panels(story),
+        look: look::directed(sides, section, &mut report),
+        undirected: look::of(sides, &mut report),
         runs,
         ..Compiled::default()
     };
-    for client in story.producers.iter().chain(&story.consumers) {
+    for client in sides.iter().rev().flat_map(|story| story.producers.iter().chain(&story.consumers)) {
         let options = client.options.of_client();
         compiled.labels.extend(options.label.map(|label| (client.name.clone(), label.to_owned())));
         compiled.icons.extend(options.icon.map(|icon| (client.name.clone(), icon.to_owned())));
@@ -147,32 +136,6 @@ fn lead_in(story: &Story, runs: &[CompiledSide]) -> Option<u64> {
     (story.view_id() == "timeline" && first >= 9 * SECOND).then(|| first - 2 * SECOND)
 }
 
-/// Chooses the metric in the headline. For a timeline, the default is the metric that best shows the comparison.
-fn headline(story: &Story) -> Option<&str> {
-    let given = story.options.of_figure().headline;
-    if given.is_some() || story.view_id() != "timeline" {
-        return given;
-    }
-    let consumers = || story.consumers.iter().map(|consumer| consumer.options.of_consumer());
-    let is_varied = |option: Option<Given<&str>>| option.is_some_and(|option| option.is_varied);
-    if consumers().any(|it| is_varied(it.protocol)) {
-        Some("stopped")
-    } else if consumers().any(|it| is_varied(it.membership)) {
-        let crashes = story.acts.iter().any(|act| act.is(actions::Verb::Crash));
-        // A restart is usually over before any partition has moved.
-        let restarts = story.acts.iter().any(|act| act.is(actions::Verb::Restart));
-        Some(if crashes {
-            "unread"
-        } else if restarts {
-            "stopped"
-        } else {
-            "moved"
-        })
-    } else {
-        consumers().any(|it| is_varied(it.assignor)).then_some("moved")
-    }
-}
-
 pub fn check_times(story: &Story, report: &mut Reporter) {
     let options = story.options.of_figure();
     let shown = [options.from, options.at, options.until].into_iter().flatten();
@@ -193,61 +156,6 @@ fn check_time(story: &Story, time: u64, place: Place) -> Result<(), Diagnostic> 
     }
     Err(place
         .problem(format!("{figure} can last at most {}.", units::period(seconds * SECOND)), "Use an earlier time."))
-}
-
-pub fn focus(story: &Story) -> Result<Option<String>, Diagnostic> {
-    let Some(value) = story.options.of_figure().focus else {
-        return Ok(usual_focus(story));
-    };
-    let things = [&story.topics, &story.producers, &story.consumers].into_iter().flatten();
-    let ids = things
-        .clone()
-        .flat_map(|it| [it.options.of_consumer().group, it.options.config_text(clients::TRANSACTIONAL_ID)])
-        .flatten();
-    let known: Vec<&str> = things.map(|it| it.name.as_str()).chain(ids).collect();
-    if value
-        .text
-        .split([':', '@'])
-        .any(|part| part.is_empty() || known.contains(&part) || known.contains(&story.target(part).0))
-    {
-        return Ok(Some(value.text.clone()));
-    }
-    Err(value
-        .place
-        .problem(format!("The figure has no \"{}\" to focus on.", value.text), suggest::hint(&value.text, known)))
-}
-
-fn usual_focus(story: &Story) -> Option<String> {
-    match story.view_id() {
-        "storage" => story.partitions.first().map(|partition| format!("{}@all", partition.name)),
-        "replication" => story.partitions.first().map(|partition| partition.name.clone()),
-        // Skew and lag are visible only if whole logs are drawn to scale.
-        "topic" => {
-            let mut sends = story.acts.iter().map(|act| act.options.of_send());
-            let many = sends.find(|it| {
-                let count = it.count.or(it.rate.map(|rate| rate.per_hour / 360));
-                it.skew_percent.is_some() || count.unwrap_or(items(it.keys).len() as u64) >= MANY_RECORDS
-            })?;
-            Some(format!("{}:whole", story.target(many.topics.first()?).0))
-        }
-        _ => None,
-    }
-}
-
-fn selection(story: &Story) -> Option<String> {
-    let Some(name) = story.options.of_figure().select else {
-        return story.options.of_figure().find.map(|offset| format!("offset:{offset}"));
-    };
-    let (topic, partition) = story.target(name);
-    let kind = match crate::names::broker(name) {
-        Some(id) => return Some(format!("broker:{id}")),
-        None if name.contains(':') || name == "retention" => return Some(name.to_owned()),
-        None if find(&story.producers, name).is_some() => "producer",
-        None if find(&story.consumers, name).is_some() => "consumer",
-        None if find(&story.topics, topic).is_some() => partition.map_or(Role::Topic, |_| Role::Partition).noun(),
-        None => "key",
-    };
-    Some(format!("{kind}:{name}"))
 }
 
 fn refused(place: Place, error: InputError) -> Diagnostic {
@@ -275,9 +183,4 @@ fn locate(story: &Story, scenario: &Scenario, mut error: InputError) -> Diagnost
     let path = engine::spelling::spelled_path(&error.path);
     let setting = options.0.iter().rfind(|it| path.trim_end_matches('"').ends_with(&it.name));
     refused(setting.map(|it| it.place).or(thing.map(|it| it.place)).unwrap_or(story.place), error)
-}
-
-/// Returns the panels that the first line asks for.
-pub(crate) fn panels(story: &Story) -> Vec<String> {
-    listed(items(story.options.of_figure().show), PANELS)
 }

@@ -12,14 +12,14 @@ use crate::problem::{Place, Reporter};
 use crate::readings::Readings;
 use crate::scope::Scope;
 use crate::sketching::{self, WrittenSketch};
-use crate::story::Story;
+use crate::story::{DirectionLine, Story};
 use crate::switch::Switch;
 use crate::syntax::prose::Prose;
 use crate::syntax::{self, Picked, Statement};
 use crate::variants::Variants;
 use crate::vocabulary::VIEWS;
 use crate::words::{self, Words};
-use crate::{TextSize, compile, expect, keys, lines, read, verbs};
+use crate::{TextSize, compile, direction, expect, keys, latecomers, lines, read, verbs};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figure {
@@ -28,6 +28,8 @@ pub struct Figure {
     pub(crate) variants: Variants,
     scope: Scope,
     view: &'static str,
+    /// The views that `view` lines name.
+    later_views: Vec<&'static str>,
     /// Each caption, with the index of the section that it is written in.
     captions: Vec<(Option<usize>, String)>,
     height_max: Option<u32>,
@@ -37,6 +39,7 @@ pub struct Figure {
     leads: Vec<String>,
     is_key_map: bool,
     has_panels: bool,
+    hides_things: bool,
     sketch: Option<WrittenSketch>,
     warnings: Vec<Diagnostic>,
 }
@@ -113,6 +116,7 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         sides.iter().for_each(|story| check(story, &mut report));
         figure.variants.switches.iter_mut().for_each(|switch| switch.find_owner(&sides[0]));
         figure.view = sides[0].view_id();
+        figure.later_views = sides[0].directions.iter().filter_map(DirectionLine::view_id).collect();
         if choices.is_empty() {
             figure.captions = captions(&sides[0], &figure.prose);
         }
@@ -122,7 +126,8 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         figure.focus = sides[0].options.of_figure().focus.map(|value| value.text.clone());
         let lead = sides[0].options.of_figure().lead.map(str::to_owned);
         figure.leads.extend(lead.filter(|lead| !figure.leads.contains(lead)));
-        figure.has_panels |= !compile::panels(&sides[0]).is_empty();
+        figure.has_panels |= !compile::panels(&sides[0]).is_empty() || direction::shows_panel(&sides[0]);
+        figure.hides_things |= direction::hides_things(&sides[0]);
         figure.is_key_map &= keys::suffices(&sides);
         if figure.view == "keys" {
             report.take(keys::map(&sides));
@@ -149,6 +154,11 @@ impl Figure {
     /// Returns the id of the figure's view.
     pub fn view(&self) -> &'static str {
         self.view
+    }
+
+    /// Returns the ids of all views that the figure draws, starting with its own.
+    pub fn views(&self) -> impl Iterator<Item = &'static str> {
+        [self.view].into_iter().chain(self.later_views.iter().copied())
     }
 
     /// Returns the caption as plain text. In an exercise, it is the one above the first section.
@@ -205,7 +215,10 @@ impl Figure {
         let words = words::of(&self.prose, step);
         let variants = || Variants { names: words.sides.clone(), ..self.variants.clone() };
         let titles = crate::variants::Titles(self.variants.versus.as_ref().map(|_| variants().into()));
-        Words { titles, ..words }
+
+        // The view's headline could be about something that the author has hidden.
+        let heading = words.heading.or(self.hides_things.then(String::new));
+        Words { heading, titles, ..words }
     }
 
     /// Whether the figure shows a panel, such as the terminal.
@@ -290,6 +303,9 @@ impl Figure {
             let compiled = self.compile(&choices).map_err(|errors| errors.into_iter().for_each(|it| report.error(it)));
             let Ok(mut compiled) = compiled else { continue };
             compiled.warnings.iter().for_each(|warning| report.warn(warning.clone()));
+            if choices.is_empty() {
+                slices::at_once(compiled.plot(section))?;
+            }
             let map = self.is_key_map.then(|| self.key_map(&choices)).transpose()?;
             let terms = self.statements.iter().filter(|it| it.is_expectation()).flat_map(|it| &it.terms[1..]);
             let terms = terms.filter(|term| choices.is_empty() || term.switch == Some(choices.len() - 1));
@@ -337,10 +353,11 @@ impl Figure {
             }
         }
         let mut sides = self.read(choices, &mut report);
-        let first_section = self.prose.iter().find(|prose| prose.starts_section());
+        let sections = self.prose.iter().filter(|prose| prose.starts_section());
         for story in &mut sides {
             story.has_note_on_broker = words::has_note_on_broker(&self.prose);
-            story.first_section_line = first_section.map(|section| section.place.line);
+            story.section_lines = sections.clone().map(|section| section.place.line).collect();
+            latecomers::add_joins(story, &self.prose);
         }
         report.finish().map(|_| sides)
     }

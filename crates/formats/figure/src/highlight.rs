@@ -1,10 +1,10 @@
 //! Splits a line into colored pieces for an editor. Unlike the parser, it keeps every character and never fails.
 
 use crate::names::{is_one_of, split_position};
-use crate::sketching;
 use crate::syntax::{DOUBLE_QUOTES, SINGLE_QUOTES, choices, prose};
 use crate::verbs::{COMMAND, is_verb};
 use crate::vocabulary::KEYWORDS;
+use crate::{direction, sketching};
 
 /// The pieces of a line, each with its kind: `keyword`, `option`, `value`, `choice`, `comment` or `plain`.
 /// `names_view` is for the first line that is not a comment.
@@ -50,7 +50,8 @@ fn is_keyword(word: &str, rest: &str) -> bool {
     let is_among = |keywords: &[&str]| keywords.iter().any(|keyword| is_one_of(word, keyword));
     is_among(KEYWORDS)
         || word == COMMAND.spellings
-        || (is_among(&sketching::KEYWORDS) && !rest.split_whitespace().take(1).any(is_verb))
+        || ((is_among(&sketching::KEYWORDS) || direction::keyword(word).is_some())
+            && !rest.split_whitespace().take(1).any(is_verb))
 }
 
 fn quotes_of(text: &str) -> Option<&'static str> {

@@ -11,6 +11,7 @@ pub fn suffices(sides: &[Story]) -> bool {
         let has_configs = story.producers.iter().chain(&story.topics).any(|it| it.options.configs().next().is_some());
         story.view_id() == "keys"
             && story.acts.is_empty()
+            && story.directions.is_empty()
             && story.consumers.is_empty()
             && story.producers.len() * sides.len() <= 2
             && story.options.of_figure().keys == sides[0].options.of_figure().keys

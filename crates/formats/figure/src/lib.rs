@@ -5,17 +5,21 @@
 //! a page can draw a `keys` figure without downloading it. `sketching` reads a sketch, which has no scenario.
 //! [`script`] goes the other way, from a run to its text.
 
+mod chart;
 mod compile;
+mod direction;
 pub mod exercise;
 mod expect;
 mod figure;
 mod highlight;
 mod keys;
+mod latecomers;
 mod limits;
 mod lines;
 mod names;
 mod options;
 mod output;
+mod plotting;
 mod problem;
 mod read;
 mod readings;
@@ -31,11 +35,12 @@ pub mod verbs;
 pub mod vocabulary;
 mod words;
 
+pub use chart::{Chart, Curve};
 pub use compile::OF_EVERY_TOPIC;
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;
 pub use lines::without_comments;
-pub use output::{Compiled, CompiledSide};
+pub use output::{Compiled, CompiledSide, Look};
 pub use sketching::WrittenSketch;
 pub use switch::Switch;
 pub use text_size::TextSize;

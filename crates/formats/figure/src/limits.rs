@@ -45,7 +45,9 @@ pub const PLAYGROUND: Limits = Limits {
 pub const RANGE_NAMES: usize = 10_000;
 pub const NAME_BYTES: usize = 249;
 pub const SWITCHES: usize = 4;
-pub const SWITCH_VALUES: usize = 8;
+pub const SWITCH_VALUES: usize = 64;
+/// The values in one chart.
+pub const CHARTED: usize = 4;
 pub const SIDES: usize = 3;
 pub const THINGS: usize = 100;
 pub const RECORDS: u64 = 2_000_000;

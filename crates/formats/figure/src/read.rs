@@ -4,6 +4,7 @@ mod acts;
 mod brokers;
 mod complete;
 mod declarations;
+mod directions;
 mod timed;
 
 use crate::names::{self, is_one_of, suggest, usual};
@@ -81,6 +82,7 @@ pub fn story(statements: &[Statement], choices: &[usize], side: usize, scope: &S
             _ if is_left_out => left_out.push((terms, statement.is_chained)),
             _ if statement.is_expectation() => reader.expectation(&terms),
             _ if !terms[0].term.name.is_empty() => reader.figure_options(&terms),
+            _ if !statement.is_chained && reader.is_direction(&terms) => reader.direction(&terms),
             Some(keyword) if scope.names.is_none() && !acts::is_action(keyword, &terms) => {
                 reader.declare(keyword, &terms)
             }

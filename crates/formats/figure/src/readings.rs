@@ -189,11 +189,16 @@ impl<'a> Readings<'a> {
 /// Simulates a scenario up to and including a time, with pauses.
 pub async fn played(scenario: &Scenario, time: Time) -> Option<Timeline<RunStats>> {
     let mut run = Timeline::with_commands(scenario.clone(), Vec::new(), RunStats::default()).ok()?;
+    play_to(&mut run, time).await;
+    Some(run)
+}
+
+/// Simulates a run further, up to and including a time, with pauses.
+pub async fn play_to(run: &mut Timeline<RunStats>, time: Time) {
     while run.peek().is_some_and(|next| next.time <= time) && run.step_entry() {
         slices::pause_at_entry(run.moment().sequence).await;
     }
     run.seek(time);
-    Some(run)
 }
 
 /// Returns the key in a path such as `key/alice/partition`.
@@ -240,7 +245,7 @@ fn path_hint(path: &str) -> String {
 }
 
 /// Returns the path that reads `name` from the simulation, or `None` if the value comes from the view instead.
-fn path(name: &str, scenario: &Scenario) -> Option<String> {
+pub fn path(name: &str, scenario: &Scenario) -> Option<String> {
     let lower = name.to_ascii_lowercase();
     let group = scenario.consumers.iter().find_map(|consumer| consumer.configs.get("group.id"));
     match group {

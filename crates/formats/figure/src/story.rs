@@ -1,6 +1,8 @@
 //! A `Story` is one variant of a figure, with one value chosen for every `|` and `vs`. It contains the figure's
 //! declarations and actions.
 
+use std::ops::Range;
+
 use crate::names::usual;
 use crate::options::Options;
 use crate::problem::Place;
@@ -72,6 +74,29 @@ impl Act {
     }
 }
 
+/// A line that directs the picture.
+#[derive(Clone, Debug)]
+pub struct DirectionLine {
+    pub place: Place,
+    pub effect: Effect,
+}
+
+impl DirectionLine {
+    /// The id of the view that it changes to.
+    pub fn view_id(&self) -> Option<&'static str> {
+        if let Effect::View(view, _) = self.effect { Some(usual(view.spellings)) } else { None }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub enum Effect {
+    View(&'static View, Options),
+    Hide(Value),
+    Show(Value),
+    Spotlight(Value),
+    Chart(Value),
+}
+
 #[derive(Clone, Debug)]
 pub struct Story {
     pub scope: Scope,
@@ -93,8 +118,9 @@ pub struct Story {
     /// The ids of all brokers, in ascending order. Never empty after parsing has finished.
     pub broker_ids: Vec<u32>,
     pub has_note_on_broker: bool,
-    /// The number of the first `step`, `ask` or `goal` line.
-    pub first_section_line: Option<usize>,
+    /// The numbers of the `step`, `ask` and `goal` lines.
+    pub section_lines: Vec<usize>,
+    pub directions: Vec<DirectionLine>,
 }
 
 pub fn find<'a>(things: &'a [Thing], name: &str) -> Option<&'a Thing> {
@@ -126,7 +152,8 @@ impl Story {
             acts,
             broker_ids: Vec::new(),
             has_note_on_broker: false,
-            first_section_line: None,
+            section_lines: Vec::new(),
+            directions: Vec::new(),
         }
     }
 
@@ -149,6 +176,18 @@ impl Story {
     /// Returns the id of the view that decides the defaults, such as the partition count.
     pub fn defaults(&self) -> &'static str {
         if self.infers { self.view_id() } else { usual(OVERVIEW.spellings) }
+    }
+
+    /// The numbers of a section's lines. `None` stands for the lines above the first section.
+    pub fn lines_of(&self, section: Option<usize>) -> Range<usize> {
+        let start = section.map_or(0, |section| self.section_lines[section]);
+        let next = self.section_lines.get(section.map_or(0, |section| section + 1));
+        start..next.copied().unwrap_or(usize::MAX)
+    }
+
+    /// Whether an action adds partitions.
+    pub fn grows(&self) -> bool {
+        self.acts.iter().any(Act::grows)
     }
 
     pub fn view_id(&self) -> &'static str {

@@ -16,6 +16,9 @@ use crate::{options, verbs};
 /// The options whose values have several spellings, and a name of their own on the rest of the site.
 const NAMED_OPTIONS: &str = "client assignor protocol membership";
 
+/// The fewest values of a slider.
+const SLIDER_FROM: usize = 5;
+
 /// A choice that the reader can make.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Switch {
@@ -50,6 +53,13 @@ impl Switch {
         }
         let option = named.map_or_else(|| term.name.to_ascii_lowercase(), str::to_owned);
         Switch { label: label(term), values, option, usual_values, owner: None, place: term.place }
+    }
+
+    /// Whether it is drawn as a slider, because it has many values and all of them are amounts.
+    pub fn is_slider(&self) -> bool {
+        let is_amount =
+            |value: &String| value.starts_with(|first: char| first.is_ascii_digit()) && !value.contains(',');
+        self.values.len() >= SLIDER_FROM && self.values.iter().all(is_amount)
     }
 
     /// Whether its values are partition counts, libraries or partitioners.

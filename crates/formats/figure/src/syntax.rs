@@ -268,13 +268,37 @@ impl<'a> Scanner<'a> {
                 self.take(term.name.len());
                 self.eat("=");
             }
-            term.values.push(self.value()?);
+            if ["..", "...", "…"].contains(&self.peek()) && !is_versus {
+                self.numbers_between(&mut term.values)?;
+            } else {
+                term.values.push(self.value()?);
+            }
         }
         if term.name.contains('.') && term.values.iter().any(|value| secrets::is_secret(&term.name, &value.text)) {
             self.dropped(&term.name, place);
             return Ok(None);
         }
         Ok(Some(term))
+    }
+
+    /// Reads the rest of `1|..|8`, from its dots on, and adds the numbers up to the last one.
+    fn numbers_between(&mut self, values: &mut Vec<Value>) -> Result<(), Diagnostic> {
+        let place = self.place;
+        self.take(self.peek().len());
+        let last = if self.eat("|") { Some(self.value()?) } else { None };
+        let number = |value: Option<&Value>| value?.text.parse::<u64>().ok();
+        let Some((first, end)) = number(values.last()).zip(number(last.as_ref())).filter(|(first, end)| first < end)
+        else {
+            let hint = "Put the lower number first, as in members=1|..|8. List other values one by one.";
+            return Err(place.problem("The dots must stand between two whole numbers.", hint));
+        };
+        if end - first >= crate::limits::SWITCH_VALUES as u64 {
+            let message = format!("A switch can have at most {} values.", crate::limits::SWITCH_VALUES);
+            return Err(place.problem(message, "Use a shorter range."));
+        }
+        values.extend((first + 1..end).map(|number| Value::of_text(place, number.to_string(), false)));
+        values.extend(last);
+        Ok(())
     }
 
     /// Skips `=` and the value, which may contain any punctuation, if it is a secret.

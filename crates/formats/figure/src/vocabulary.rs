@@ -122,6 +122,9 @@ const HEADLINE: Table = &[("headline", Choice(&["stopped", "moved", "unread time
 const SIZING: Table =
     &[("peak", Rate), ("growth", Number(1, 1_000)), ("produce", Rate), ("consume", Rate), ("second", Rate)];
 
+/// The options of a `view` line.
+pub const VIEW_LINE: Table = &[("focus", Text), ("layers layer", Text)];
+
 pub const FIGURE: Table = &[
     ("from", Time),
     ("until to duration", Time),

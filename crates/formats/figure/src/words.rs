@@ -1,5 +1,8 @@
 //! The text that an author adds to a picture with `heading`, `note` and `sides` lines.
 
+use std::rc::Rc;
+
+use crate::chart::Chart;
 use crate::limits;
 use crate::names::is_one_of;
 use crate::problem::Reporter;
@@ -17,6 +20,8 @@ pub struct Words {
     pub titles: Titles,
     /// The key that an open question is about.
     pub asked_key: Option<String>,
+    /// The chart below the picture.
+    pub chart: Option<Rc<Chart>>,
 }
 
 impl Words {

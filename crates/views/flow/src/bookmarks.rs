@@ -146,7 +146,10 @@ fn add_reader<'a>(model: &Model<'a>, tenures: &Tenures<'_>, lane: &mut Lane, log
     if let Some(first) = first.filter(|first| is_wanted && !is_in_bar && *first < log.high_watermark) {
         let lag = log.high_watermark - first;
         let words = if names_offsets { tr!("Lag {lag}", lag = grouped(lag)) } else { backlog::words(model, lag) };
-        lane.brackets.push(bracket("lag", log, reader, first..log.high_watermark, Status::new(words, Tone::Dim)));
+        let mut behind = bracket("lag", log, reader, first..log.high_watermark, Status::new(words, Tone::Dim));
+        let names = [group].into_iter().chain(owner.map(|(owner, _)| owner.name));
+        behind.item.names.extend(names.map(|name| (format!("lag:{name}"), Tone::Dim)));
+        lane.brackets.push(behind);
     }
 }
 

@@ -65,6 +65,7 @@ pub fn describe(model: &Model<'_>, ids: &mut RecordIds, is_folded: &dyn Fn(&Log<
         needs_buttons: viewkit::buttons::are_limited(subject),
         ..World::default()
     }
+    .directed(&subject.direction)
 }
 
 /// Draws the contents of the lanes. `amend` lets a view change what is stored at an offset of a log.

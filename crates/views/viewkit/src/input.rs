@@ -116,6 +116,7 @@ pub struct Subject {
     pub has_reset: bool,
     /// The layers that are drawn. `None` draws all of them, and an empty list the view's basic form.
     pub layers: Option<Vec<String>>,
+    pub direction: picture::Direction,
     pub changes: Changes,
     pub leeway: Leeway,
     pub options: Options,

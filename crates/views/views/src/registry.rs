@@ -213,6 +213,7 @@ impl View {
         let marked = |input: &Input<'_>| faults::marked(input, &|input| self.draw_with(code, input));
         let _language = self.language(input.subject.language).enter();
         let mut picture = if self.shows_clients() { no_coordinator::explained(input, &marked) } else { marked(input) };
+        input.subject.direction.apply(&mut picture);
         if let Some(path) = &input.subject.path {
             viewkit::path::highlight(&mut picture, path);
         }

@@ -7,7 +7,8 @@ mod rehearsal;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use embedding::options::Options;
+use embedding::options::{Options, Steps};
+use engine::InputError;
 use figure::exercise::Move;
 use messages::{Language, tr};
 use picture::Action;
@@ -120,8 +121,35 @@ impl ExerciseStage {
     fn toggle_play(&self) {
         match self.lesson.session().read(Player::is_playing) {
             true => self.after_moves(|_, player| player.pause()),
+            // Without the card and its Next button, the play button leads through the steps.
+            false if !self.has_card() && self.is_between_steps() => _ = self.turn(true),
             false => self.after_moves(ExerciseLesson::replay),
         }
+    }
+
+    fn has_card(&self) -> bool {
+        self.state.options.borrow().steps != Steps::Hidden
+    }
+
+    fn is_between_steps(&self) -> bool {
+        let page = self.page();
+        let has_ended = self.lesson.read(ExerciseLesson::has_played);
+        page.is_open() || (has_ended && page.number < page.count)
+    }
+
+    /// Opens a step by its id. A later step plays from its beginning, as if Next had been pressed.
+    fn go_to(&self, id: &str) -> Result<(), InputError> {
+        let Some(previous) = self.exercise.step_before(id, &self.page()) else {
+            self.lesson.apply(|runner, player| runner.open_step(player, id))?;
+            self.lesson.apply(ExerciseLesson::begin);
+            return Ok(());
+        };
+        if previous != self.page().id || self.page().is_open() {
+            self.lesson.apply(|runner, player| runner.open_step(player, &previous))?;
+        }
+        self.lesson.apply(ExerciseLesson::skip);
+        self.lesson.take(handle::Move::Next);
+        Ok(())
     }
 
     fn restart(&self) {
@@ -182,12 +210,16 @@ impl FigureBody for ExerciseStage {
         let on_toggle_play = Callback::from(move |()| stage.toggle_play());
         let stage = Rc::clone(&self);
         let compiled = &exercise.sections[0].scene.compiled;
-        let panels = if page.hides_picture { &[] } else { &compiled.panels[..] };
+        let panels =
+            if page.hides_picture { &[] } else { &exercise.sections[page.number - 1].scene.compiled.look.panels[..] };
         Pieces {
-            header: Some(Callback::from(move |switches| header::header(&stage, &stage.page(), switches))),
+            header: self
+                .has_card()
+                .then(|| Callback::from(move |switches| header::header(&stage, &stage.page(), switches))),
             locks_switches: !page.can_switch,
             replays: compiled.has_actions,
             hides_text: exercise.figure.points() > 0 && !page.is_finished(),
+            story: (exercise.figure.points() == 0).then_some((page.number, page.count)),
             picture: html! {
                 if !page.clues.is_empty() {
                     <div class="exercise-cover exercise-clues">
@@ -221,10 +253,7 @@ impl FigureBody for ExerciseStage {
             self.lesson.session().apply(|player| player.transport.set_speed(speed));
         }
         if let Some(step) = now.step.as_ref().filter(|_| before.step != now.step) {
-            match self.lesson.apply(|runner, player| runner.open_step(player, step)) {
-                Ok(()) => self.lesson.apply(ExerciseLesson::begin),
-                Err(error) => self.state.host.problem(&error, false),
-            }
+            self.go_to(step).unwrap_or_else(|error| self.state.host.problem(&error, false));
         }
     }
 

@@ -30,6 +30,8 @@ struct RunStage {
     alternatives: Rc<Alternatives>,
     notes_left_out: Vec<Note>,
     session: Session,
+    /// Whether the run for some choices is being simulated.
+    is_choosing: Cell<bool>,
     clip: RefCell<Option<Rc<Clip>>>,
     reports: RefCell<Option<Subscription>>,
     _refitting: Subscription,
@@ -56,6 +58,7 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn FigureBody>,
         alternatives,
         notes_left_out,
         session,
+        is_choosing: Cell::new(false),
         clip: RefCell::default(),
         reports: RefCell::default(),
     };
@@ -92,14 +95,6 @@ fn timing(state: &State, run: &FigureRun) -> Timing {
     Timing { time: options.time, until: until.filter(|_| run.compiled.has_actions) }
 }
 
-/// Tells the reader why a choice does not compile.
-fn refusal(state: Rc<State>, error: FigureError) -> Box<dyn FnOnce()> {
-    Box::new(move || {
-        state.refusal.replace(Some(error.message));
-        state.notify();
-    })
-}
-
 impl RunStage {
     fn run(&self) -> Rc<FigureRun> {
         Rc::clone(&self.run.borrow())
@@ -107,6 +102,17 @@ impl RunStage {
 
     fn clip(&self) -> Option<Rc<Clip>> {
         self.clip.borrow().clone()
+    }
+
+    /// Goes on to the reader's latest choices, if those have changed while `shown` were simulated.
+    fn catch_up(self: Rc<Self>, shown: &[usize]) {
+        self.is_choosing.set(false);
+        let wanted = self.state.choices.borrow().clone();
+        if wanted.iter().enumerate().any(|(index, value)| *value != shown.get(index).copied().unwrap_or(0)) {
+            self.state.refusal.take();
+            // A simulated figure reports a refusal later, and never here.
+            self.choose(Some(&wanted)).ok();
+        }
     }
 
     /// Applies the time attributes to a run that has just opened.
@@ -144,6 +150,12 @@ impl Drop for RunStage {
 
 impl FigureBody for RunStage {
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError> {
+        // A dragged slider passes more values than can be simulated, so only its latest one is.
+        if choices.is_some() && self.is_choosing.get() {
+            return Ok(());
+        }
+        self.session.finish_work();
+        self.is_choosing.set(true);
         let (stage, is_switch) = (Rc::downgrade(&self), choices.is_some());
         let (state, choices) = (Rc::clone(&self.state), choices.unwrap_or_default().to_vec());
         let alternatives = Rc::clone(&self.alternatives);
@@ -152,7 +164,14 @@ impl FigureBody for RunStage {
                 let compiled = FigureRun::new_in_slices(&state.figure, &choices).await;
                 let run = match compiled {
                     Ok(run) => Rc::new(run),
-                    Err(error) => return Some((player, refusal(state, error))),
+                    Err(error) => {
+                        let then = move || {
+                            state.refusal.replace(Some(error.message));
+                            state.notify();
+                            stage.upgrade().into_iter().for_each(|stage| stage.catch_up(&choices));
+                        };
+                        return Some((player, Box::new(then) as Box<dyn FnOnce()>));
+                    }
                 };
                 if is_switch {
                     run.replay(&mut player, timing(&state, &run)).await;
@@ -174,6 +193,7 @@ impl FigureBody for RunStage {
                         stage.start()
                     }
                     stage.state.refit(size);
+                    stage.catch_up(&choices);
                 };
                 Some((player, Box::new(then) as Box<dyn FnOnce()>))
             })
@@ -204,7 +224,7 @@ impl FigureBody for RunStage {
         let on_toggle_play = session
             .waiting_handler(move || if self.session.read(Player::is_playing) { self.pause() } else { self.play() });
         Pieces {
-            panels: panels(&session, &run.compiled.panels, generation),
+            panels: panels(&session, &run.compiled.look.panels, generation),
             picture: html! { <Figure session={session.clone()} {on_action} {label} /> },
             replays: has_time_bar,
             time_bar: html! { if has_time_bar { <TimeBar {session} {parts} {on_toggle_play} /> } },

@@ -22,6 +22,7 @@ use yew::{
     use_memo, use_node_ref, use_state_eq,
 };
 
+use super::slider::Slider;
 use super::{FigureBody, Pieces, State};
 use crate::element::tables;
 
@@ -61,6 +62,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
         locks_switches,
         replays,
         hides_text,
+        story,
         picture,
         time_bar,
         caption,
@@ -75,20 +77,22 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     use_effect_with((frame.clone(), state.figure.height_max()), |(frame, height)| {
         set_length(frame, "--figure-height", *height)
     });
-    let switches = (0..state.figure.switches().len()).map(|index| switch(props, index, locks_switches));
+    let has_controls = state.options.borrow().controls.as_ref().is_none_or(|named| !named.is_empty());
+    let offered = if has_controls { state.figure.switches() } else { &[] };
+    let switches = (0..offered.len()).map(|index| switch(props, index, locks_switches));
     let switches = html! { <div class="widget-controls" part="controls">{ for switches }</div> };
-    let keeps_room = (replays && !state.figure.switches().is_empty()).then_some("replays");
+    let keeps_room = (replays && offered.iter().any(|switch| !switch.is_slider())).then_some("replays");
     let header = header.map_or(switches.clone(), |header| header.emit(switches));
     html! {
-        <div class="figure-frame" ref={frame}>
+        <div class="figure-frame" ref={frame} data-story={story.map(|(number, count)| format!("{number}/{count}"))}>
             <figure class="figure-card widget-figure" part="stage" tabindex="-1">
                 { header }
                 if let Some(refusal) = refusal { <p class="widget-message" role="alert" lang="en">{ refusal }</p> }
                 <div class={classes!("widget-picture", keeps_room)} ref={room}>if *is_fitted { { picture } }</div>
-                { time_bar }
+                if has_controls { { time_bar } }
                 { for notes_left_out.iter().map(|note| html! { <p class="widget-left-out" dir="auto">{ left_out_warning(note) }</p> }) }
                 if let Some(caption) = caption { <figcaption part="caption" lang={author} dir="auto">{ caption }</figcaption> }
-                { menu(props.clone(), hides_text) }
+                if has_controls { { menu(props.clone(), hides_text) } }
             </figure>
             <div class="widget-panels" lang="en">{ panels }</div>
         </div>
@@ -168,17 +172,16 @@ fn set_length(node: &NodeRef, name: &str, pixels: Option<u32>) {
 
 fn switch(props: &FigureWidgetProps, index: usize, is_locked: bool) -> Html {
     let FigureWidgetProps { state, stage } = props.clone();
-    let (switch, selected) = (&props.state.figure.switches()[index], state.choices.borrow()[index].to_string());
+    let switch = &props.state.figure.switches()[index];
+    let selected = state.choices.borrow()[index];
     let [before, owner, after] = switch.shown_label();
     let label = html! { <>{ before }if !owner.is_empty() { <b>{ owner }</b> }{ after }</> };
     if is_locked {
-        let value = switch.shown_value(state.choices.borrow()[index]);
+        let value = switch.shown_value(selected);
         return html! { <span>{ label }{ format!(": {value}") }</span> };
     }
-    let choice = |place: usize| Choice::new(place.to_string(), switch.shown_value(place));
-    let choices: Rc<[Choice]> = (0..switch.values.len()).map(choice).collect();
-    let onselect = Callback::from(move |value: AttrValue| {
-        state.choices.borrow_mut()[index] = value.parse().unwrap_or(0);
+    let onselect = Callback::from(move |value: usize| {
+        state.choices.borrow_mut()[index] = value;
         let choices = state.choices.borrow().clone();
         state.refusal.take();
         if let Err(error) = Rc::clone(&stage).choose(Some(&choices)) {
@@ -186,5 +189,14 @@ fn switch(props: &FigureWidgetProps, index: usize, is_locked: bool) -> Html {
         }
         state.notify();
     });
-    html! { <Segments legend="" rich_legend={label} {choices} {selected} {onselect} /> }
+    let places = 0..switch.values.len();
+    if switch.is_slider() {
+        // In an exercise, each value is a move of its own.
+        let is_live = !props.state.figure.is_exercise();
+        let values: Rc<[AttrValue]> = places.map(|place| switch.shown_value(place).into()).collect();
+        return html! { <Slider {label} {values} {selected} {is_live} {onselect} /> };
+    }
+    let choices: Rc<[Choice]> = places.map(|place| Choice::new(place.to_string(), switch.shown_value(place))).collect();
+    let onselect = onselect.reform(|value: AttrValue| value.parse().unwrap_or(0));
+    html! { <Segments legend="" rich_legend={label} {choices} selected={selected.to_string()} {onselect} /> }
 }

@@ -1,7 +1,7 @@
 //! The examples and the cheat sheet of the figure editor.
 
 /// Pairs of a syntax example and its explanation.
-pub const CHEAT_SHEET: [(&str, &str); 8] = [
+pub const CHEAT_SHEET: [(&str, &str); 13] = [
     ("group", "The first line selects the view"),
     ("a | b", "Adds a switch between a and b"),
     ("a vs b", "Compares a with b"),
@@ -10,6 +10,11 @@ pub const CHEAT_SHEET: [(&str, &str); 8] = [
     ("linger.ms=5", "A name with dots is a Kafka config"),
     ("expect moved=2", "Checks a number in the figure"),
     ("step \"Text\"", "Starts a step (see also ask, goal)"),
+    ("view cluster", "Draws another view from here on"),
+    ("hide A,brokers", "Removes things or layers (see also show)"),
+    ("spotlight A", "Dims everything else in this step"),
+    ("chart lost", "Plots a number over time"),
+    ("1|..|8", "Adds a slider from 1 to 8"),
 ];
 
 /// The advanced examples: failures that need several actions, a sketch, and exercises.

@@ -14,8 +14,20 @@ use crate::player::Player;
 
 /// No more runs are started once they have taken this many queue entries together.
 const ENTRIES_MAX: u64 = 150_000;
+/// At most this many values of one switch are measured.
+const VALUES_MAX: usize = 8;
 /// At most this many switches between two runs are measured.
 const COMPARISONS_MAX: usize = 24;
+
+/// Returns the figure's samples, but only some values of a long slider. Its last value is among them.
+fn samples(figure: &Figure) -> Vec<Vec<usize>> {
+    let is_kept = |choices: &Vec<usize>| {
+        let Some((value, earlier)) = choices.split_last() else { return true };
+        let count = figure.switches()[earlier.len()].values.len();
+        (count - 1 - value).is_multiple_of(count.div_ceil(VALUES_MAX))
+    };
+    figure.samples().into_iter().filter(is_kept).collect()
+}
 
 /// The runs that a figure's switches lead to.
 #[derive(Debug, Default)]
@@ -36,7 +48,7 @@ impl Alternatives {
         }
         let combinations = figure.combinations(COMBINATIONS_MAX);
         let is_complete = combinations.is_some();
-        for choices in combinations.unwrap_or_else(|| figure.samples()) {
+        for choices in combinations.unwrap_or_else(|| samples(figure)) {
             alternatives.add(figure, &choices).await;
         }
         if !is_complete {

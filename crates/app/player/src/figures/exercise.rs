@@ -145,6 +145,20 @@ impl ExerciseLesson {
         player.play_to(runner.stop());
     }
 
+    /// Whether playback has reached the end of the current step or action.
+    pub fn has_played(runner: &LessonRunner, player: &Player) -> bool {
+        player.runs.has_reached(runner.stop())
+    }
+
+    /// Returns the id of the step from which Next plays the step `id`, if that lies ahead of `page`.
+    pub fn step_before(&self, id: &str, page: &ExercisePage) -> Option<String> {
+        let sections = &self.exercise().sections;
+        let index = (page.number..sections.len()).find(|index| lesson::id_of(*index) == id)?;
+        let is_played =
+            matches!(sections[index].task, Task::Step) && !matches!(sections[index - 1].task, Task::Goal { .. });
+        is_played.then(|| lesson::id_of(index - 1))
+    }
+
     /// Jumps to the end of the current step or action.
     pub fn skip(runner: &mut LessonRunner, player: &mut Player) {
         player.pause();
@@ -190,8 +204,11 @@ impl Director for ExerciseLesson {
         let exercise = self.exercise();
         let section = lesson::section_of(&exercise, step).and_then(|index| exercise.sections.get(index));
         let Some(section) = section else { return };
+        if let Ok(run) = run_of(&exercise, None, &section.scene) {
+            run.dress(player);
+        }
         set_follows_switch(player, false);
-        set_words(player, &slides::question_words(&exercise, &section.task));
+        set_words(player, &slides::question_words(&exercise, section));
         player.runs.touch();
     }
 

@@ -5,7 +5,7 @@ use course::{Diagnostic, Severity};
 use engine::event::TopicPartition;
 use engine::{Command, Scenario};
 use figure::exercise::Exercise;
-use figure::{Figure, Note, Words};
+use figure::{Figure, Look, Note, Words};
 use picture::{Item, ItemId, Omission, Picture, Shape, font};
 use slices::at_once;
 use views::View;
@@ -54,8 +54,10 @@ pub fn of_exercise(exercise: &Exercise) -> Vec<Diagnostic> {
             break;
         }
         run.words.notes.drain(..figure.words(None).notes.len());
-        if !run.words.notes.is_empty() {
-            warnings.extend(of_notes(&run.words, &result(figure, &run, &at_once(run.open()))));
+        if !run.words.notes.is_empty() || !run.compiled.look.direction.spotlight.is_empty() {
+            let picture = result(figure, &run, &at_once(run.open()));
+            warnings.extend(of_notes(&run.words, &picture));
+            warnings.extend(of_spotlight(&run, &picture));
         }
     }
     warnings
@@ -107,6 +109,15 @@ fn of_notes(words: &Words, picture: &Picture) -> Vec<Diagnostic> {
     target::left_out(picture, &words.notes).iter().map(missing).collect()
 }
 
+/// Warns if a spotlight dims the whole picture.
+fn of_spotlight(run: &FigureRun, picture: &Picture) -> Option<Diagnostic> {
+    let Look { view, direction, .. } = &run.compiled.look;
+    let first = direction.spotlight.first()?;
+    let message = format!("The {view} view does not draw {first} here, so the spotlight dims everything.");
+    let is_dark = !direction.spotlight.iter().any(|thing| picture.draws(thing));
+    is_dark.then(|| warning(message, "Name something that this picture shows, or use another view."))
+}
+
 fn of_sides(words: &Words, picture: &Picture) -> Option<Diagnostic> {
     let shapes = || picture.items.iter().flat_map(|item| &item.parts).map(|part| &part.shape);
     let is_whole = |name: &str| shapes().any(|shape| matches!(shape, Shape::Text(it) if it.content().contains(name)));
@@ -127,7 +138,8 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
         || commands.iter().any(|command| matches!(command, Command::SetWorkload { .. }));
 
     // The focus `TOPIC:whole` is set automatically for long logs, so it does not count as the author's choice.
-    let has_focus = run.compiled.focus.as_ref().is_some_and(|focus| !focus.ends_with(":whole"));
+    let has_focus = run.compiled.look.focus.as_ref().is_some_and(|focus| !focus.ends_with(":whole"));
+    let is_directed = !run.compiled.look.direction.hidden.is_empty() || figure.views().count() > 1;
     let topics = player.snapshot(0, 0).topics;
     let names_partition =
         |focus: &str| topics.iter().all(|topic| *topic.name != *focus) && TopicPartition::split(focus).is_some();
@@ -149,10 +161,13 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
     let mut warnings = Vec::from_iter(no_room(figure, omissions(&picture).into_iter().filter_map(named).collect()));
     warnings.extend(of_scale(figure, &picture));
 
-    // Some views leave out topics or clients regardless of the available space.
+    warnings.extend(of_spotlight(run, &picture));
+
+    // Some views leave out topics or clients regardless of the available space. So do authors.
+    let has_focus = has_focus || is_directed;
     if !has_focus {
         for names in passed_over(&picture, player.view(), scenario) {
-            let message = format!("The {} view does not draw {names}.", figure.view());
+            let message = format!("The {} view does not draw {names}.", player.view().id());
             warnings.push(warning(
                 message,
                 "This view shows only one of them at a time. Choose which one with focus=, or use the topic view.",
@@ -162,7 +177,7 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
     if matches!(player.view(), View::Sequence) && !has_focus {
         warnings.extend(of_senders(run, &picture, scenario));
     }
-    if matches!(player.view(), View::Group | View::Timeline) {
+    if matches!(player.view(), View::Group | View::Timeline) && !is_directed {
         warnings.extend(of_standalone(figure, &picture, scenario, &commands));
     }
 

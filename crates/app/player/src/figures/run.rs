@@ -1,7 +1,7 @@
 //! A simulated figure under one set of choices: it opens on its result, and Play replays it.
 
 use engine::{Duration, InputError, Time};
-use figure::{Compiled, Figure, Note, Switch, Words};
+use figure::{Compiled, Figure, Look, Note, Switch, Words};
 use messages::Language;
 use picture::{Action, Size};
 use views::moved::Change;
@@ -52,7 +52,9 @@ impl FigureRun {
     /// [`FigureRun::new`] with pauses.
     pub async fn new_in_slices(figure: &Figure, choices: &[usize]) -> Result<FigureRun, FigureError> {
         let language = Language::current();
-        let mut run = FigureRun::of(figure, figure.compile_in_slices(choices).await?)?;
+        let mut compiled = figure.compile_in_slices(choices).await?;
+        Box::pin(compiled.plot(section(figure))).await?;
+        let mut run = FigureRun::of(figure, compiled)?;
         run.choices = choices.to_vec();
         run.set_language(language);
         Ok(run)
@@ -61,9 +63,9 @@ impl FigureRun {
     pub(super) fn of(figure: &Figure, compiled: Compiled) -> Result<FigureRun, InputError> {
         let unplayed = Player::new(compiled.runs.iter().map(|run| (run.scenario.clone(), Vec::new())).collect())?;
         Ok(FigureRun {
+            view: View::from_id(compiled.look.view).unwrap_or_default(),
+            words: Words { chart: compiled.chart.clone(), ..figure.words(None) },
             compiled,
-            words: figure.words(None),
-            view: View::from_id(figure.view()).unwrap_or_default(),
             switches: figure.switches().to_vec(),
             choices: Vec::new(),
             unplayed,
@@ -107,6 +109,9 @@ impl FigureRun {
         options.follows_switch = is_switch;
         player.replace_runs(next);
         player.figure = Some(self.as_shown());
+        if self.words.chart.is_some() {
+            set_words(player, &self.words);
+        }
         player.show_against(before);
         player.set_subject(self.subject(Subject { options, language: player.language(), ..Subject::default() }));
         let rehearsal = Rehearsal { timelines, start, stops: self.stops(), simulated: Simulated::default() };
@@ -126,14 +131,18 @@ impl FigureRun {
     pub(super) fn frame(&self, player: &mut Player, stops: Vec<Position>) {
         let mut start = Player::of_timelines(player.runs.timelines().to_vec());
         slices::at_once(self.rewind(&mut start));
-        player.set_view(self.view);
-        let Subject { options, language, .. } = player.subject().clone();
-        let subject = self.subject(Subject { options, language, ..Subject::default() });
-        player.set_subject(subject);
-        set_words(player, &self.words);
+        self.dress(player);
         let timelines = player.runs.timelines().to_vec();
         let start = start.runs.position();
         player.viewport().set_rehearsal(Some(Rehearsal { timelines, start, stops, simulated: Simulated::default() }));
+    }
+
+    /// Gives a player this figure's view, subject and words.
+    pub(super) fn dress(&self, player: &mut Player) {
+        player.turn_to_view(self.view);
+        let Subject { options, language, .. } = player.subject().clone();
+        player.set_subject(self.subject(Subject { options, language, ..Subject::default() }));
+        set_words(player, &self.words);
     }
 
     /// Where playing starts.
@@ -212,10 +221,11 @@ impl FigureRun {
     }
 
     fn subject(&self, mut subject: Subject) -> Subject {
-        let Compiled { runs, layers, focus, select, headline, lead, labels, icons, .. } = &self.compiled;
+        let Compiled { runs, look, labels, icons, .. } = &self.compiled;
+        let Look { layers, focus, select, headline, lead, .. } = look;
         let options = &mut subject.options;
         options.headline = headline.as_deref().and_then(analysis::CostMetric::from_id).or(options.headline);
-        options.is_headline_implied = self.compiled.is_headline_implied;
+        options.is_headline_implied = look.is_headline_implied;
         options.explanation = lead.clone().or(options.explanation.take());
         options.shows_details |= layers.is_none();
         options.from = self.start();
@@ -234,6 +244,7 @@ impl FigureRun {
             adjustable: Some(Vec::new()),
             declares_added: self.compiled.is_hand_built,
             layers: layers.clone(),
+            direction: look.direction.clone(),
             leeway: Leeway::Factor,
             ..subject
         }

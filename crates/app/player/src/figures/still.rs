@@ -244,8 +244,14 @@ impl Still {
         Ok(film.map(|picture| with_caption(picture, &caption)))
     }
 
-    /// Animates each step, with the step's text as the caption. The view and the focus are copied from `last`.
+    /// Animates each step, with the step's text as the caption. If `last` is drawn otherwise than its step
+    /// says, so are all steps.
     async fn film_of_slides(&self, last: &Player, width: f32, height: Option<f32>) -> Film {
+        let is_overridden = self.slides.last().is_some_and(|slide| {
+            let look = &slide.run.compiled.look;
+            last.view().id() != look.view || last.subject().focus != look.focus || last.subject().layers != look.layers
+        });
+
         // All frames have the same size, so first find the tallest picture and the tallest caption.
         let mut shots = Vec::new();
         let mut needed = 0.0;
@@ -255,8 +261,11 @@ impl Still {
             let mut player = if is_last { last.clone() } else { slide.run.open().await };
             let end = self.end.filter(|_| is_last).unwrap_or(Position::after(slide.run.end().min(last.now())));
             let caption = caption(&slide.caption, width, height.or(self.height_max));
-            player.set_view(last.view());
-            player.set_subject(last.subject().clone());
+            if is_overridden {
+                player.set_view(last.view());
+                player.set_subject(last.subject().clone());
+            }
+            player.set_language(last.language());
             needed = slide.run.height(&player, width).max(needed);
             below = caption_height(&caption).max(below);
             shots.push((slide, player, end, caption));

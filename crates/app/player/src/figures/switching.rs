@@ -1,9 +1,12 @@
 //! What a reader's switch does: it keeps the playhead, and shows the new run against the one that was on screen.
 
+use std::rc::Rc;
+
 use engine::{Command, Duration, Time};
-use figure::Switch;
+use figure::{Switch, Words};
 
 use super::run::FigureRun;
+use super::words::set_words;
 use crate::player::Player;
 use crate::position::Position;
 use crate::replay::{EarlierRuns, ShownRun};
@@ -30,7 +33,8 @@ pub(super) fn switch_titles(switches: &[Switch], before: &[usize], after: &[usiz
 
 impl FigureRun {
     pub(super) fn as_shown(&self) -> ShownRun {
-        ShownRun { choices: self.choices.clone(), result: self.result().time, end: self.end() }
+        let chart = self.compiled.chart.clone();
+        ShownRun { choices: self.choices.clone(), result: self.result().time, end: self.end(), chart }
     }
 
     /// [`FigureRun::show`] for the reader's switch. A clip is compared at its end, and any other run at the playhead.
@@ -60,13 +64,30 @@ impl FigureRun {
             None => playhead.max(self.start()).min(self.end()),
         };
         self.show_at(player, Position::after(destination), true).await;
+        self.keep_curves(player, &shown, earlier.titles.as_ref());
         player.replay_against_in_slices(&earlier).await;
 
-        // Without actions there is nothing to watch, and no time bar.
-        if !self.compiled.has_actions {
+        // Without actions there is nothing to watch, and no time bar. A slider's result must follow the pointer.
+        if !self.compiled.has_actions || self.follows_slider(&shown) {
             player.skip_replay();
             player.dismiss_previous_result();
         }
+    }
+
+    fn follows_slider(&self, shown: &ShownRun) -> bool {
+        let value = |choices: &[usize], index: usize| choices.get(index).copied().unwrap_or(0);
+        let has_moved = |index: usize| value(&shown.choices, index) != value(&self.choices, index);
+        self.switches.iter().enumerate().any(|(index, switch)| switch.is_slider() && has_moved(index))
+    }
+
+    /// Leaves the curves of the latest runs in the chart. `titles` are the names of the previous run and of this one.
+    fn keep_curves(&self, player: &mut Player, shown: &ShownRun, titles: Option<&[String; 2]>) {
+        let (Some(previous), Some(own), Some([before, after])) = (&shown.chart, &self.compiled.chart, titles) else {
+            return;
+        };
+        let chart = Some(Rc::new(own.after(previous, before, after)));
+        set_words(player, &Words { chart: chart.clone(), ..self.words.clone() });
+        player.figure = Some(ShownRun { chart, ..self.as_shown() });
     }
 
     /// Returns when the first topic exists. A script that was built by hand starts with an empty cluster.

@@ -9,7 +9,7 @@ use super::left_out;
 
 /// The figure's first line takes precedence over the current language, which is that of the page.
 pub fn warning(figure: &Figure) -> Option<Diagnostic> {
-    let view = View::from_id(figure.view()).filter(|view| !view.is_translated())?;
+    let view = figure.views().filter_map(View::from_id).find(|view| !view.is_translated())?;
     let tag = figure.language().unwrap_or(Language::current().tag());
     let is_english = tag.split('-').next().is_some_and(|language| language.eq_ignore_ascii_case("en"));
     if is_english {

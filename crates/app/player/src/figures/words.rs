@@ -7,6 +7,7 @@ use messages::Language;
 use picture::{Picture, Size};
 use views::{Input, SIZE_MIN, Subject, View, header};
 
+use super::chart;
 use super::lettering::{BasePicture, Headline, KEY_MAP_LINE, Lettering};
 use super::notes::target;
 use crate::animation::Overlay;
@@ -37,7 +38,7 @@ pub async fn height_with(player: &Player, words: &Words, result: Position, width
         height = height.max(needed.unwrap_or(SIZE_MIN.height));
     }
     let height = height.min(RUN_HEIGHT_MAX * player.sides() as f32);
-    lettering.with_room_for_notes(height + bare.shift(width, headline(view, &subject)), &draw)
+    lettering.with_room_for_notes(height + bare.shift(width, headline(view, &subject)), &draw) + chart::height(words)
 }
 
 /// Says whether the player's run is one that the reader has switched to.
@@ -58,7 +59,7 @@ fn headline(view: View, subject: &Subject) -> Headline {
 impl Lettering {
     /// Returns a copy that adds only the heading.
     fn bare(&self) -> Lettering {
-        Lettering::new(Words { notes: Vec::new(), ..self.words.clone() })
+        Lettering::new(Words { notes: Vec::new(), chart: None, ..self.words.clone() })
     }
 
     fn subject(&self, view: View, subject: &Subject) -> Subject {
@@ -90,7 +91,11 @@ impl Overlay for Lettering {
             measure: &|| view.measure(&sized(input.size)).unwrap_or(input.size.height),
             draw: &|size| target::with_names(draw(&sized(size)), &self.words.notes, &|| in_english(size)),
         };
-        self.draw(input.size, ground)
+        let Some(plotted) = &self.words.chart else { return self.draw(input.size, ground) };
+        let (below, above) = input.size.area().split_bottom(chart::height_in(input.size), 0.0);
+        let mut picture = Picture { size: input.size, ..self.draw(above.size(), ground) };
+        subject.language.within(|| chart::draw(&mut picture, plotted, &sized(input.size), below));
+        picture
     }
 
     fn measure_view(&self, view: View, input: &Input<'_>) -> Option<f32> {
@@ -99,7 +104,10 @@ impl Overlay for Lettering {
         let needed = view.measure(&Input { subject: &subject, ..*input })?;
         let bare = self.bare();
         let draw = |height| bare.draw_view(view, &Input { size: Size::new(width, height), ..*input });
-        Some(self.with_room_for_notes(needed + self.shift(width, headline(view, &subject)), &draw))
+        Some(
+            self.with_room_for_notes(needed + self.shift(width, headline(view, &subject)), &draw)
+                + chart::height(&self.words),
+        )
     }
 
     fn missing_notes(&self, picture: &Picture) -> u64 {

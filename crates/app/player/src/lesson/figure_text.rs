@@ -3,7 +3,7 @@
 
 use course::own::FigureScenario;
 use course::{Diagnostic, FileError, OwnLesson, Severity};
-use figure::Compiled;
+use figure::{Compiled, Look};
 use views::View;
 
 /// Reads a teacher's lesson file, whose scenario may be figure text.
@@ -30,8 +30,8 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
     }
 
     // A scenario is exactly one run.
-    let Compiled { mut runs, focus, select, mut layers, headline, lead, labels, icons, mut warnings, .. } =
-        figure.compile(&[])?;
+    let Compiled { mut runs, look, labels, icons, mut warnings, .. } = figure.compile(&[])?;
+    let Look { view, focus, select, mut layers, headline, lead, direction, .. } = look;
     let line_where = |holds: fn(&str) -> bool| text.to_ascii_lowercase().lines().position(holds).map(|index| index + 1);
     let is_one_run = runs.len() == 1 && figure.switches().is_empty();
     let only_run = if is_one_run { runs.pop() } else { None };
@@ -56,24 +56,19 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
         let line = line_where(|line| ["heading", "note"].iter().any(|word| line.trim_start().starts_with(word)));
         warnings.push(Diagnostic { line, ..warning });
     }
+    if direction != picture::Direction::default() {
+        let message = "A lesson does not apply the hide and spotlight lines of its scenario.";
+        let hint = "Use the fields hide and spotlight of a step instead.";
+        let line = line_where(|line| ["hide", "spotlight"].iter().any(|word| line.trim_start().starts_with(word)));
+        warnings.push(Diagnostic { line, ..Diagnostic::new(Severity::Warning, message.into(), hint.into()) });
+    }
 
     // Some layers exist only in figures, and a lesson would refuse them.
-    if let (Some(layers), Some(view)) = (&mut layers, View::from_id(figure.view())) {
+    if let (Some(layers), Some(view)) = (&mut layers, View::from_id(view)) {
         layers.retain(|name| view.layers().iter().chain(view.lesson_layers()).any(|known| *known == name.as_str()));
         // The author has not asked for this one, and it would change the picture that the lesson's text describes.
         layers.retain(|name| view != View::Topic || name != figure::OF_EVERY_TOPIC);
     }
 
-    Ok(FigureScenario {
-        scenario: run.scenario,
-        view: figure.view(),
-        focus,
-        select,
-        layers,
-        headline,
-        lead,
-        labels,
-        icons,
-        warnings,
-    })
+    Ok(FigureScenario { scenario: run.scenario, view, focus, select, layers, headline, lead, labels, icons, warnings })
 }

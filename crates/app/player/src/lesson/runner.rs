@@ -444,7 +444,7 @@ impl LessonRunner {
         player.set_hides_future(self.questions.has_any_ahead(&self.stage));
         let written = self.stage.written_view(player);
         let chosen = if written == View::Board { None } else { self.stage.opening.view };
-        player.set_view(chosen.unwrap_or(written));
+        player.turn_to_view(chosen.unwrap_or(written));
         self.frame(player);
 
         // The goal and the text come last, because they depend on the view and its subject.

@@ -1,7 +1,7 @@
 //! How a step is drawn: its view, focus, layers and headline, the controls that it offers, and its annotations.
 
 use course::{Act, Choice, Control, Move, Slider, Step};
-use picture::{Action, ControlKind, Picture};
+use picture::{Action, ControlKind, Direction, Picture};
 use views::{BoardState, KeyStyles, Leeway, Options, Subject, View};
 
 use super::binding::shown_names;
@@ -102,10 +102,17 @@ impl<'a> Script<'a> {
             board: step.and_then(|step| step.goal.as_ref()?.board.clone()).map(BoardState::new),
             adjustable: (!act.steps.is_empty()).then_some(adjustable),
             layers: step.and_then(|step| step.layers.as_ref()).or(act.layers.as_ref()).cloned(),
+            direction: step.map(direction_of).unwrap_or_default(),
             options,
             ..Subject::default()
         }
     }
+}
+
+/// What a step hides keeps its room, because another step may show it.
+fn direction_of(step: &Step) -> Direction {
+    let things = |ids: &[String]| ids.iter().filter_map(|id| id.parse().ok()).collect();
+    Direction { hidden: things(&step.hide), unused: Vec::new(), spotlight: things(&step.spotlight) }
 }
 
 /// The item names that any text of a step points at.

@@ -24,6 +24,14 @@ impl Player {
     /// Shows another view of the same moment.
     pub fn set_view(&mut self, view: View) {
         if self.view() != view {
+            self.turn_to_view(view);
+            self.viewport().cut();
+        }
+    }
+
+    /// Like [`Player::set_view`], but the parts on screen travel to their places in the other view.
+    pub(crate) fn turn_to_view(&mut self, view: View) {
+        if self.view() != view {
             // Between two keyframes, the clock on screen is ahead of the runs.
             let shown =
                 self.viewport().cursor().filter(|cursor| cursor.position().time == self.now()).map(Cursor::shown_time);

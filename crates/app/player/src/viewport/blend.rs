@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use picture::{ARRIVAL, Item, Picture, Tween, carry_controls, ease};
 
+use super::turn;
 use crate::headline;
 
 /// How long one picture takes to turn into another after a jump or a changed setting, in microseconds.
@@ -64,6 +65,8 @@ pub struct Blend {
     rearranges: bool,
     /// Whether it follows a press, which the headline has to answer in time even if cards take longer.
     is_quick: bool,
+    /// Whether it leads to another view.
+    pub is_turn: bool,
 }
 
 impl Blend {
@@ -76,10 +79,21 @@ impl Blend {
             holds_playback: false,
             rearranges: false,
             is_quick: false,
+            is_turn: false,
         }
     }
 
+    /// Makes it lead to another view. Playback waits for that.
+    pub fn turn(&mut self) {
+        self.is_turn = true;
+        self.holds_playback = true;
+        self.length = turn::LENGTH;
+    }
+
     pub fn shorten(&mut self) {
+        if self.is_turn {
+            return;
+        }
         self.length = QUICK;
         self.is_quick = true;
     }
@@ -120,7 +134,7 @@ impl Blend {
         let ids = self.from.items.iter().chain(&still.items).map(|item| item.id.as_str());
         self.changed = Some(ordering::set(ids.filter(is_changed).map(str::to_owned)));
 
-        if !may_wait {
+        if !may_wait || self.is_turn {
             return;
         }
 
@@ -147,6 +161,9 @@ impl Blend {
 
     /// The frame on the way to `target`. Controls and words answer at once; only the items take their time.
     pub fn frame(&self, target: &Picture) -> Picture {
+        if self.is_turn {
+            return turn::frame(&self.from, target, self.elapsed as f32 / self.length as f32);
+        }
         let is_changed = |item: &Item| self.changed.as_ref().is_none_or(|changed| changed.contains(&item.id));
         let [before, present] = [&*self.from, target].map(by_id);
         let kept = self

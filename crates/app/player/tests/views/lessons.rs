@@ -65,6 +65,7 @@ fn steps_are_legible(opening: &Opening, index: &Index) {
     let steps = review(opening, first, &others).expect("the lesson opens");
     assert_eq!(steps.len(), count, "every step is reached by buttons");
     let prepared = prepared(opening);
+    let mut view = None;
     for step in steps {
         assert_text_needs_no_parser(&prepared, &step.page);
         if let Some(picture) = step.frames.last() {
@@ -73,7 +74,10 @@ fn steps_are_legible(opening: &Opening, index: &Index) {
         let id = step.page.step.clone().unwrap_or_default();
         flaws.extend(command_flaws(opening, &step).iter().map(|flaw| format!("{id}: {flaw}")));
         flaws.extend(step.flaws.iter().map(|flaw| format!("{id}: {flaw}")));
-        if step.frames.is_empty() || !(step.micros == 0 || (1_000_000..=8_000_000).contains(&step.micros)) {
+        // A step in another view plays only after the picture has turned into that.
+        let turns = view.replace(step.player.view()).is_some_and(|before| before != step.player.view());
+        let longest = if turns { 9_250_000 } else { 8_000_000 };
+        if step.frames.is_empty() || !(step.micros == 0 || (1_000_000..=longest).contains(&step.micros)) {
             flaws.push(format!("{id}: {} frames in {} us", step.frames.len(), step.micros));
         }
     }

@@ -104,8 +104,12 @@ fn flagged(plan: &Plan<'_>, placed: &PlacedLane<'_>, mark: &Mark, flag: Area, be
         return item.with(Part::rect(flag, 0.0)).omitting(1, "position");
     }
 
-    // A stem would strike through the words of a fold.
-    let top = if placed.row.is_in_fold(mark.offset) { flag.y } else { placed.track.y + 5.0 };
+    // A stem would strike through the words of a fold, or those on the part of a bar that has been read.
+    let top = match mark.bookmark.is_hollow && plan.world.tiles.scale.is_some() {
+        _ if placed.row.is_in_fold(mark.offset) => flag.y,
+        true => flag.y.min(placed.track.bottom() - 12.0),
+        false => placed.track.y + 5.0,
+    };
     let top = point(placed.row.before(mark.offset), top);
     let beside = |words: &String| {
         let at = |x: f32| Font::SMALL.text(flag.at(x, 0.45).offset(10.0 * x - 5.0, 0.0), words).dim();

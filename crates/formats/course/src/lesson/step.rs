@@ -57,6 +57,12 @@ pub struct Step {
     /// The layers to draw in this step, if they differ from the lesson's or act's.
     #[serde(default)]
     pub layers: Option<Vec<String>>,
+    /// The things that the picture leaves out in this step, such as `consumer:B`, `topic:payments` or `broker:2`.
+    #[serde(default)]
+    pub hide: Vec<String>,
+    /// The things that stay at full strength in this step while the rest is dimmed, such as `key:alice`.
+    #[serde(default)]
+    pub spotlight: Vec<String>,
     /// What the headline counts in this step, if it differs from the lesson's or act's.
     #[serde(default)]
     pub headline: Option<Headline>,

@@ -14,7 +14,7 @@ use crate::vocabulary::SHARE_RESET;
 pub fn of_consumers(story: &Story) -> Vec<bool> {
     let group_of = |consumer: &Thing| consumer.options.of_consumer().group.map(str::to_owned);
     let is_eligible = |consumer: &Thing| !chooses_start(consumer) && !joins_later(story, consumer);
-    let is_above_steps = |consumer: &Thing| story.first_section_line.is_none_or(|line| consumer.place.line < line);
+    let is_above_steps = |consumer: &Thing| story.lines_of(None).contains(&consumer.place.line);
 
     // A group is established as a whole, wherever its other members are first mentioned.
     let founders = story.consumers.iter().filter(|consumer| is_above_steps(consumer) && is_eligible(consumer));

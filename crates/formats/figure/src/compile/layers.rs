@@ -37,7 +37,7 @@ pub fn of(sides: &[Story]) -> Option<Vec<String>> {
         [] => view.usual_layers.split_whitespace().chain(implied(sides)).map(str::to_owned).collect(),
         _ => listed(named, view.layers),
     };
-    layers.extend(listed(items(options.show), view.layers));
+    layers.extend(listed(&shown(&sides[0]), view.layers));
     if sides[0].view_id() == "sequence" {
         layers.extend(SEQUENCE_FORM.map(str::to_owned));
     }
@@ -56,6 +56,11 @@ pub fn of(sides: &[Story]) -> Option<Vec<String>> {
         return Some(layers);
     }
     layers.iter().any(|layer| layer == SPLIT_KEYS).then(|| view.layers.split(' ').map(str::to_owned).collect())
+}
+
+/// Returns what the `show` options name.
+pub fn shown(story: &Story) -> Vec<String> {
+    story.options.0.iter().filter(|it| it.name == "show").flat_map(|it| it.value.items.clone()).collect()
 }
 
 /// Returns the canonical spelling of each item that is in `known`.
@@ -131,8 +136,8 @@ fn is_only_about_positions(story: &Story) -> bool {
     count("offset") > 1
         && count(SHARES_OFFSET) == 0
         && count("committed") == 0
-        && story.first_section_line.is_none()
-        && listed(items(story.options.of_figure().show), "offsets").is_empty()
+        && story.section_lines.is_empty()
+        && listed(&shown(story), "offsets").is_empty()
 }
 
 /// Whether the figure is about batching, and not only about how keys are hashed.

@@ -32,6 +32,11 @@ impl Exercise {
         }
     }
 
+    /// Returns `time`, or the instant before it if the next section's first action is due then.
+    pub(super) fn end_by(&self, story: &Story, section: usize, time: u64) -> u64 {
+        self.end(story, section, time).min(time)
+    }
+
     /// Cuts a simulation run to a time range.
     pub(super) fn excerpt(&self, run: &Compiled, Range { start, end }: Range<u64>) -> RunExcerpt {
         let from = if self.from <= end { self.from } else { 0 };

@@ -11,6 +11,9 @@ use crate::problem::Checked;
 use crate::story::{Act, When};
 use crate::{compile, limits};
 
+/// Of more combinations of switch values, only the nearest are combined with a further switch.
+const COMBINATIONS_MAX: usize = 512;
+
 impl Exercise {
     /// Simulates the learner's actions. The goal is met if its `expect` lines are true once the simulation settles. If
     /// the goal is not met, the returned run ends at the time of the next action.
@@ -18,7 +21,14 @@ impl Exercise {
     /// # Errors
     ///
     /// Fails if the last action is not possible.
-    pub async fn attempt(&self, index: usize, moves: &[Move]) -> Result<RunExcerpt, Vec<Diagnostic>> {
+    pub async fn attempt(&self, index: usize, moves: &[Move]) -> Checked<RunExcerpt> {
+        let mut excerpt = Box::pin(self.play_moves(index, moves)).await?;
+        // The learner's run may lack what the chart is about, and is then drawn without it.
+        Box::pin(excerpt.compiled.plot(self.values)).await.ok();
+        Ok(excerpt)
+    }
+
+    async fn play_moves(&self, index: usize, moves: &[Move]) -> Checked<RunExcerpt> {
         let (section, outline) = (&self.sections[index], &self.outlines[index]);
         let (Task::Goal { offers, solution, .. }, Some(last)) = (&section.task, moves.last()) else {
             return Ok(section.scene.clone());
@@ -133,10 +143,14 @@ impl Exercise {
         })
     }
 
-    /// Returns every combination of switch values. Those that differ least from `choices` come first.
+    /// Returns combinations of switch values. Those that differ least from `choices` come first.
     fn settings(&self, choices: &[usize]) -> Vec<Vec<Move>> {
         let mut settings = vec![Vec::new()];
         for (index, switch) in self.figure.switches().iter().enumerate() {
+            if settings.len() > COMBINATIONS_MAX {
+                settings.sort_by_key(|settings| settings.len());
+                settings.truncate(limits::SETTINGS + 1);
+            }
             for earlier in settings.clone() {
                 let others = (0..switch.values.len()).filter(|value| *value != choices[index]);
                 settings.extend(others.map(|value| [&earlier[..], &[Move::Switch(index, value)]].concat()));

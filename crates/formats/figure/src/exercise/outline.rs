@@ -2,14 +2,17 @@
 //! A section is one step, question or goal of an exercise.
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use course::Diagnostic;
 
 use crate::figure::Figure;
 use crate::limits;
+use crate::options::{self, Setting};
 use crate::problem::Reporter;
 use crate::syntax::prose::Prose;
-use crate::syntax::{Statement, Term};
+use crate::syntax::{Picked, Statement, Term};
+use crate::vocabulary::FIGURE;
 
 /// A parsed section of an exercise, before it is simulated.
 #[derive(Clone, Debug)]
@@ -18,6 +21,8 @@ pub struct Outline {
     pub head: Prose,
     pub lines: Range<usize>,
     pub hint: Option<String>,
+    /// The time at which a step ends, if its author has set that.
+    pub until: Option<Rc<Setting>>,
     /// The planned time of the section's first action, in microseconds.
     pub begins: Option<u64>,
 }
@@ -48,7 +53,9 @@ pub fn read(figure: &Figure) -> Result<Vec<Outline>, Vec<Diagnostic>> {
                     "ask" => SectionKind::Question,
                     _ => SectionKind::Goal,
                 };
-                outlines.push(Outline { kind, head: prose.clone(), lines, hint: None, begins: None });
+                let read = |term| options::read("until", Picked::new(term, &[], 0), &[FIGURE], "a step");
+                let until = prose.until.as_ref().and_then(|term| report.take(read(term))).map(Rc::new);
+                outlines.push(Outline { kind, head: prose.clone(), lines, hint: None, until, begins: None });
             }
             ("hint", Some(goal)) if goal.is(SectionKind::Goal) => {
                 let earlier = goal.hint.take().map(|earlier| earlier + " ");

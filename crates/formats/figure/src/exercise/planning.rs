@@ -3,6 +3,8 @@
 //! Sections normally do not change the times of actions. An action is delayed only if an earlier result needs more
 //! time. A section is one step, question or goal of an exercise.
 
+use std::ops::Range;
+
 use course::Diagnostic;
 use engine::Duration;
 use units::SECOND;
@@ -14,7 +16,7 @@ use super::{Exercise, Move, RunExcerpt, Section, Task, answers, outline};
 use crate::figure::Figure;
 use crate::output::Compiled;
 use crate::problem::{Checked, Place};
-use crate::story::{Act, When};
+use crate::story::{Act, Story, When};
 
 impl Exercise {
     /// Simulates an exercise, starting with the switch values in `choices`. `values` are those of the figure's view.
@@ -38,7 +40,12 @@ impl Exercise {
         let mut progress = exercise.before(0, &choices).await?;
         for index in 0..exercise.outlines.len() {
             progress.play_above(exercise.outlines[index].lines.start).await?;
-            let section = Box::pin(exercise.section(&mut progress, index, &choices)).await?;
+            let mut section = Box::pin(exercise.section(&mut progress, index, &choices)).await?;
+            Box::pin(section.result.compiled.plot(values)).await?;
+            // Before a section's actions, the value may not exist yet.
+            if !matches!(section.task, Task::Step) {
+                Box::pin(section.scene.compiled.plot(values)).await.ok();
+            }
             if let Task::Goal { solution, .. } = &section.task {
                 choices = Move::switched(&choices, solution);
             }
@@ -123,8 +130,12 @@ impl Exercise {
     async fn result(&self, progress: &Progress, index: usize, section: &Section) -> Checked<RunExcerpt> {
         let (outline, choices) = (&self.outlines[index], &section.choices);
         let story = progress.story();
-        let run = self.settle(progress, index).await?;
+        let run = progress.result(&self.figure, index, outline.until.as_ref()).await?;
         let start = section.scene.compiled.until.0;
+        if let Some(until) = &outline.until {
+            self.check_end(story, index, start..run.until.0, until.place).map_err(|problem| vec![problem])?;
+            return Ok(self.excerpt(&run, start..self.end_by(story, index, run.until.0)));
+        }
         let until = |time: u64| self.excerpt(&run, start..self.end(story, index, time.max(start)));
         let may_end_early = outline.is(SectionKind::Step) && index + 1 < self.outlines.len();
         if may_end_early && self.acts(story, index).last().is_some_and(|act| !act.is_stream()) {
@@ -138,6 +149,22 @@ impl Exercise {
             }
         }
         Ok(until(run.at.0))
+    }
+
+    /// Checks that a step's `until` lies between its start and the next action that has a time.
+    fn check_end(&self, story: &Story, index: usize, span: Range<u64>, place: Place) -> Result<(), Diagnostic> {
+        if span.end < span.start {
+            let message = format!("This step begins at {}, so it cannot end earlier.", units::duration(span.start + 1));
+            return Err(place.problem(message, "Use a later time. It is measured from the start of the figure."));
+        }
+        match self.next_action(story, index) {
+            Some((_, Act { when: When::At(due), .. })) if due < span.end => {
+                let message =
+                    format!("This step must end before the next action, which is at {}.", units::duration(due));
+                Err(place.problem(message, "Use an earlier time here, or a later time for that action."))
+            }
+            _ => Ok(()),
+        }
     }
 }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::compile::{self, Rehearsal};
 use crate::figure::Figure;
+use crate::options::Setting;
 use crate::output::Compiled;
 use crate::problem::{Checked, Reporter};
 use crate::story::{Act, Story, When};
@@ -68,19 +69,21 @@ impl Progress {
         Ok(self.rehearsals[0].last_action().start)
     }
 
-    /// Runs a copy until the simulation settles. The options `at` and `until` apply only if it `is_last`.
-    pub async fn result(&self, figure: &Figure, is_last: bool) -> Checked<Compiled> {
+    /// Runs a copy until the simulation settles. The figure's `at` and `until` apply only to its last section, and
+    /// a step's own `until` replaces them.
+    pub async fn result(&self, figure: &Figure, section: usize, until: Option<&Rc<Setting>>) -> Checked<Compiled> {
         let mut stories = self.stories.to_vec();
         let mut report = Reporter { errors: Vec::new(), warnings: figure.warnings().to_vec() };
         let mut rehearsed = Vec::new();
         for (story, rehearsal) in stories.iter_mut().zip(&self.rehearsals) {
-            if !is_last {
+            if until.is_some() || section + 1 < story.section_lines.len() {
                 story.options.0.retain(|option| !matches!(&*option.name, "at" | "until"));
+                story.options.0.extend(until.cloned());
             }
-            compile::check_configs(story, &mut report);
+            compile::check(std::slice::from_ref(story), &mut report)?;
             let side = rehearsal.clone().finish(Rc::new(story.clone()), &mut report).await;
             rehearsed.push(report.take(side));
         }
-        compile::assemble(&stories, rehearsed, &figure.variants, report)
+        compile::assemble(&stories, rehearsed, (&figure.variants, Some(section)), report)
     }
 }

@@ -60,6 +60,6 @@ impl Exercise {
 
     /// Runs a copy of the figure until the simulation settles after a section.
     pub(super) async fn settle(&self, progress: &Progress, section: usize) -> Checked<Compiled> {
-        progress.result(&self.figure, section + 1 == self.outlines.len()).await
+        progress.result(&self.figure, section, None).await
     }
 }

@@ -39,6 +39,7 @@ impl Reader<'_> {
     pub(super) fn check(&mut self) {
         self.check_topics();
         self.check_display();
+        crate::direction::check(&self.story, self.report);
         self.check_subject();
         self.check_rates();
     }

@@ -66,6 +66,13 @@ impl Reader<'_> {
         }
     }
 
+    /// The first letter that no client has as its name or label.
+    fn free_letter(&self) -> Option<String> {
+        let clients = || self.story.consumers.iter().chain(&self.story.producers);
+        let is_free = |letter: &String| clients().all(|it| it.options.of_client().label.unwrap_or(&it.name) != letter);
+        ('A'..='Z').map(String::from).find(is_free)
+    }
+
     pub(super) fn group(&mut self, keyword: &str, names: &[String], place: Place, mut options: Options) {
         let count = options.of_group().members.map(|count| count as usize);
         let is_group_name = names.len() == 1 && count.is_some() && options.of_group().name.is_none();
@@ -75,6 +82,7 @@ impl Reader<'_> {
             None => format!("group-{}", self.story.groups.len() + 1),
         };
         let mut members = if is_group_name { Vec::new() } else { names.to_vec() };
+        let is_nameless = members.is_empty() && options.of_client().label.is_none();
         if let Some(count) = count {
             let is_free = |name: &String| {
                 !names.contains(name)
@@ -102,6 +110,10 @@ impl Reader<'_> {
         let mut membership = Options::default();
         membership.imply("group", &name, place);
         for member in members {
+            let mut membership = membership.clone();
+            if let Some(letter) = self.free_letter().filter(|_| is_nameless) {
+                membership.imply("label", &letter, place);
+            }
             if self
                 .story
                 .consumers

@@ -25,6 +25,8 @@ pub struct Prose {
     pub choices: Option<Term>,
     /// For an `ask` line without such a value, the `right` and `wrong` lines below it.
     pub written_choices: Vec<Choice>,
+    /// For a `step` line, the option that says when it ends.
+    pub until: Option<Term>,
 }
 
 impl Prose {
@@ -94,11 +96,16 @@ impl Scanner<'_> {
             let is_choice = |term: &Term| !term.name.is_empty() && term.values.len() > 1 && !term.is_versus;
             choices = Some(term.filter(|it| is_choice(it) && it.operator == "=").ok_or_else(|| lacks_choices(place))?);
         }
+        let has_until = keyword == "step" && self.is_at_name() && is_one_of(self.peek(), "until");
+        let until = if has_until { self.term()? } else { None };
+        if let Some(term) = until.as_ref().filter(|term| term.values.len() > 1) {
+            return Err(term.place.problem("The end of a step cannot be a switch.", "Keep one time."));
+        }
         if !self.rest.is_empty() {
             let hint = format!("Start a new line here, or write: {}", usage(keyword));
             return Err(self.place.problem(format!("This text is not expected in this \"{keyword}\" line."), hint));
         }
-        Ok(Prose { keyword, place, subject, text, choices, written_choices: Vec::new() })
+        Ok(Prose { keyword, place, subject, text, choices, written_choices: Vec::new(), until })
     }
 
     /// Reads the text of an `ask` line. If no `name=` follows, the text is quoted in the same way as a choice.

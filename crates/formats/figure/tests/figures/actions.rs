@@ -23,12 +23,12 @@ fn an_action_waits_for_the_one_before_it() {
 #[test]
 fn a_timeline_is_about_its_actions_and_what_is_compared() {
     let compiled = compile("timeline\ngroup A,B membership=dynamic vs static\nB restart", &[]);
-    assert_eq!((compiled.from.millis(), compiled.headline.as_deref()), (8_000, Some("stopped")));
+    assert_eq!((compiled.from.millis(), compiled.look.headline.as_deref()), (8_000, Some("stopped")));
 }
 
 #[test]
 fn long_logs_are_drawn_to_scale() {
-    let focus = |options| compile(&format!("topic\np send t a,b {options}"), &[]).focus;
+    let focus = |options| compile(&format!("topic\np send t a,b {options}"), &[]).look.focus;
     assert_eq!(["count=9", "rate=5/s"].map(focus), [None, Some("t:whole".to_owned())]);
 }
 
@@ -64,7 +64,7 @@ fn words_and_expectations_change_neither_the_layers_nor_the_end() {
     for cast in ["group A", "group A\np send t a", "consumer A group=g offset=1\nconsumer B group=h offset=2"] {
         let shown = |line: &str| {
             let compiled = compile(&format!("topic\ntopic t records=3\n{cast}\n{line}"), &[]);
-            (compiled.layers, compiled.until)
+            (compiled.look.layers, compiled.until)
         };
         assert_eq!(shown("heading \"Offsets and lag\""), shown("heading \"偏移量与延迟\""), "{cast}");
         assert_eq!(shown("expect lost=0"), shown(""), "{cast}");

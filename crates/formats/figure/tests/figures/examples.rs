@@ -48,11 +48,14 @@ fn the_twelve_open_on_their_results() {
 fn the_twelve_say_how_they_are_shown() {
     let all: Vec<_> = twelve().iter().map(|text| compile(text, &[])).collect();
     assert_eq!(Vec::from_iter((1..=12).filter(|number| !all[number - 1].has_actions)), [7, 8, 11, 12]);
-    assert_eq!(all[0].panels, ["describe", "log"]);
-    assert_eq!((all[4].from, all[4].headline.as_deref()), (Duration::from_secs(15), Some("stopped")));
+    assert_eq!(all[0].look.panels, ["describe", "log"]);
+    assert_eq!((all[4].from, all[4].look.headline.as_deref()), (Duration::from_secs(15), Some("stopped")));
     assert_eq!(Vec::from_iter(all[6].runs.iter().map(|run| &run.title)), ["Range", "Round-robin"]);
     assert_eq!(all[8].at, Duration::from_secs(12));
-    assert_eq!((all[10].focus.as_deref(), all[10].select.as_deref()), (Some("orders-7@all"), Some("offset:52000")));
+    assert_eq!(
+        (all[10].look.focus.as_deref(), all[10].look.select.as_deref()),
+        (Some("orders-7@all"), Some("offset:52000"))
+    );
     let run = Recording::new(&all[10].runs[0].scenario, &[], all[10].at).unwrap();
     assert!(run.lookup(1, "orders", 7, 52_000).is_some());
     for run in all.iter().flat_map(|compiled| &compiled.runs) {
@@ -77,8 +80,11 @@ fn every_documented_layer_can_be_named() {
         let words: Vec<&str> = rows.filter_map(|row| row.split('`').nth(1)).collect();
         // Only the coordinator's picture lists a group's offsets.
         let focus = if words[0] == "group" { " focus=coordinator:g\ngroup A name=g" } else { "" };
-        let layers = compile(&format!("{} layers={}{focus}", words[0], words[1..].join(",")), &[]).layers.unwrap();
+        let layers = compile(&format!("{} layers={}{focus}", words[0], words[1..].join(",")), &[]).look.layers.unwrap();
         assert_eq!(layers[..words.len() - 1], words[1..]);
     }
-    assert_eq!(["all", "none"].map(|it| compile(&format!("group layers={it}"), &[]).layers), [None, Some(Vec::new())]);
+    assert_eq!(
+        ["all", "none"].map(|it| compile(&format!("group layers={it}"), &[]).look.layers),
+        [None, Some(Vec::new())]
+    );
 }

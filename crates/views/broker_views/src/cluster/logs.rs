@@ -7,7 +7,7 @@ use parts::lane;
 use parts::record::{self, Record as Tile, State};
 use parts::row::{Cell, Content, Row};
 use picture::marks::KeyStyle;
-use picture::{Area, Item, Picture};
+use picture::{Area, Item, Picture, Tone};
 use viewkit::logs::{is_placeholder, key_of};
 
 use super::model::{Model, Replica, Role};
@@ -57,7 +57,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, replica: Replica<'_>, trac
 }
 
 fn stored(model: &Model<'_>, replica: Replica<'_>, offset: u64, place: Area, log: &str) -> Item {
-    let item = Item::new(format!("stored:{log}:{offset}"));
+    let partition = log.rsplit_once('@').map_or(log, |(partition, _)| partition);
+    let item = Item::new(format!("stored:{log}:{offset}")).named(format!("record:{partition}@{offset}"), Tone::Ink);
     let stored = listed(replica).iter().find(|stored| stored.offset == offset);
     if let Some(kind) = stored.and_then(marker) {
         return item.with_all(record::marker(place, kind == MarkerKind::Commit));

@@ -61,7 +61,8 @@ fn draw_arrows(picture: &mut Picture, model: &Model<'_>, (key, state): Partition
         if !is_cut && working(follower).is_some_and(|broker| !broker.fetches_held) {
             let look = if state.adding.contains(&follower) { Look::Accented } else { Look::Resting };
             let arrow = wire::part(route(model, from, to, gap), look, true);
-            picture.add(Item::new(format!("replication:{}@{follower}", model.name(key))).with(arrow));
+            let item = Item::new(format!("replication:{}@{follower}", model.name(key))).with(arrow);
+            picture.add(item.named(format!("broker:{follower}:wire"), Tone::Dim));
         }
     }
 }

@@ -89,7 +89,8 @@ fn wire(model: &Model<'_>, client: &Client<'_>, flow: &Flow, route: &[Point]) ->
         _ => Look::Resting,
     };
     let arrow = wire::part(route.to_vec(), look, true);
-    Item::new(format!("wire:{}:{}@{}", client.id, model.name(flow.key), broker.id)).with(arrow)
+    let item = Item::new(format!("wire:{}:{}@{}", client.id, model.name(flow.key), broker.id)).with(arrow);
+    item.named(format!("broker:{}:wire", broker.id), Tone::Dim)
 }
 
 /// A partition's newest record stands for those that move on a wire.

@@ -29,6 +29,7 @@ fn describe(model: &Model<'_>) -> World {
         needs_footer: true,
         ..World::default()
     }
+    .directed(&model.input.subject.direction)
 }
 
 pub fn height(model: &Model<'_>, width: f32) -> f32 {

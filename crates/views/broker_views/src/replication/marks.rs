@@ -63,7 +63,8 @@ pub fn draw_wires(picture: &mut Picture, model: &Model<'_>, plan: &Plan<'_>) {
             ];
             way.splice(1..1, turns);
         }
-        picture.add(Item::new(format!("fetches:{}", replica.id)).with(wire::part(way, look(model, replica), true)));
+        let item = Item::new(format!("fetches:{}", replica.id)).named(format!("broker:{}:wire", replica.id), Tone::Dim);
+        picture.add(item.with(wire::part(way, look(model, replica), true)));
     }
 }
 

@@ -87,7 +87,9 @@ fn bookmark(model: &Model<'_>, group: &Group, row: usize) -> Option<Mark> {
     let owner = holder.filter(|_| !model.ledger.is_shared);
     let face = owner.map_or_else(Face::default, |client| client.face.clone());
     let client = owner.map(|client| client.item.id.clone());
-    let item = Item::new(format!("position:{}:{name}", model.ledger.rows[row].partition)).named("position", tone);
+    let mut item = Item::new(format!("position:{}:{name}", model.ledger.rows[row].partition)).named("position", tone);
+    let own = place.owners.first().map(|member| (format!("position:{}", model.roster.names[*member]), tone));
+    item.names.extend(own);
     let bookmark = Bookmark { face, is_hollow: holder.is_none(), tone };
     Some(Mark { item: item.label(label), offset, bookmark, client, caption: Vec::new() })
 }

@@ -60,6 +60,7 @@ impl Attention {
             entries.extend(path.stops.iter().take(count).map(|stop| Entry::Item(stop.item.clone())));
         }
         entries.extend(named.map(|name| Entry::of(name)));
+        entries.extend(subject.direction.spotlight.iter().cloned().map(Entry::Item));
 
         // The target of the latest action must stay under the pointer. What the action has caused matters more than
         // the other things that the user has touched.

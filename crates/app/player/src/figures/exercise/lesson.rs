@@ -17,7 +17,7 @@ pub fn of(exercise: &Exercise) -> Lesson {
     // Each section becomes a step. A question also becomes a prediction with the same id.
     for (index, section) in exercise.sections.iter().enumerate() {
         let id = id_of(index);
-        steps.push(match &section.task {
+        let own = match &section.task {
             Task::Step => step(id, index == 0),
             Task::Ask { choices, answer, .. } => {
                 lesson.predictions.push(prediction(id.clone(), choices, *answer));
@@ -29,11 +29,12 @@ pub fn of(exercise: &Exercise) -> Lesson {
                 let hint = hint.clone().unwrap_or_default();
                 Step { goal: Some(Goal { task, hint, solution, ..Goal::default() }), ..step(id, true) }
             }
-        });
+        };
+        steps.push(Step { view: Some(section.result.compiled.look.view.to_owned()), ..own });
     }
 
-    // All steps belong to one act, which uses the figure's view.
-    let view = Some(exercise.figure.view().to_owned());
+    // All steps belong to one act, which opens in the view of the first.
+    let view = Some(exercise.sections[0].scene.compiled.look.view.to_owned());
     lesson.acts[0] = Act { id: NAME.to_owned(), view, steps, ..lesson.acts[0].clone() };
     lesson.slug = NAME.to_owned();
     lesson.is_own = true;

@@ -3,7 +3,7 @@
 
 use engine::{InputError, Time};
 use figure::Words;
-use figure::exercise::{Exercise, RunExcerpt, Task};
+use figure::exercise::{Exercise, RunExcerpt, Section, Task};
 use messages::tr;
 use picture::{Face, Item, Picture, Size, font, text};
 
@@ -29,14 +29,14 @@ pub struct Slide {
 /// identifies are added.
 pub fn run_of(exercise: &Exercise, words: Option<usize>, take: &RunExcerpt) -> Result<FigureRun, InputError> {
     let mut run = FigureRun::of(&exercise.figure, take.compiled.clone())?;
-    run.words = exercise.figure.words(words);
+    run.words = Words { chart: run.words.chart, ..exercise.figure.words(words) };
     Ok(run)
 }
 
 /// Returns the heading and notes for a question. The view's headline is hidden, because it often reveals the answer.
-pub fn question_words(exercise: &Exercise, task: &Task) -> Words {
+pub fn question_words(exercise: &Exercise, Section { task, scene, .. }: &Section) -> Words {
     let asked_key = if let Task::Ask { key, .. } = task { key.clone() } else { None };
-    Words { asked_key, ..without_headline(exercise.figure.words(None)) }
+    Words { asked_key, chart: scene.compiled.chart.clone(), ..without_headline(exercise.figure.words(None)) }
 }
 
 /// Hides the view's headline. A heading written by the author is kept.
@@ -96,7 +96,7 @@ fn slide(exercise: &Exercise, index: usize, is_posed: bool, before: Option<&Slid
     // An open question lists its choices. Its clues go in the caption, unless they replace the picture.
     let (caption, is_hidden, clues) = match &section.task {
         Task::Ask { hides_scene, clues, .. } if is_posed => {
-            run.words = question_words(exercise, &section.task);
+            run.words = question_words(exercise, section);
             let mut parts = vec![format!("{} ({})", section.text, section.task.choice_labels().join(" / "))];
             if !hides_scene {
                 parts.extend(clues.iter().cloned());
