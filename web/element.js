@@ -6,7 +6,7 @@ import { misspelledAttributes } from "./widget/element_attributes.js";
 import { readHeight, reserve } from "./widget/element_box.js";
 import { reclaimChildren } from "./widget/element_children.js";
 import { preloadFigure } from "./widget/element_figure.js";
-import { watchFragments } from "./widget/element_fragments.js";
+import { storyIn, watchFragments } from "./widget/element_fragments.js";
 import { containInput } from "./widget/element_input.js";
 import { loadCatalog, pageEntries } from "./widget/element_language.js";
 import { hasFigure, loadLessonFile, watchInlineLesson } from "./widget/element_lesson.js";
@@ -99,6 +99,8 @@ class LogariumWidget extends Base {
   // Several attributes that change together are one change.
   attributeChangedCallback(name, before, after) {
     if (before === after || !this.#parts) return;
+    // A story stays open, so that it can play the step.
+    if (name === "step" && after && this.#ready.state === "ready" && storyIn(this.#parts.root)) this.#content = contentKey(this);
     // At once, so that `await widget.ready` on the next line waits for the new content.
     if (this.#ready.state === "failed" || contentKey(this) !== this.#content) this.#ready.restart();
     if (!this.#changed) {

@@ -7,6 +7,14 @@ import { slideOf } from "./element_slide.js";
 /** @typedef {HTMLElement & { next(): void, previous(): void }} Widget */
 
 /**
+ * The number of the step on screen and the number of steps, if a widget shows steps without questions or goals.
+ * @param {HTMLElement} root
+ */
+export function storyIn(root) {
+  return root.querySelector("[data-story]")?.getAttribute("data-story")?.split("/").map(Number);
+}
+
+/**
  * Keeps a story and its slide's fragments at the same step.
  * @param {Widget} widget
  * @param {HTMLElement} root The element that the story is rendered into.
@@ -20,7 +28,7 @@ export function watchFragments(widget, root) {
   /** The step that the story has been sent to, until it has arrived there. */
   let target = 0;
 
-  const story = () => (root.querySelector("[data-story]")?.getAttribute("data-story") ?? "1/1").split("/").map(Number);
+  const story = () => storyIn(root) ?? [1, 1];
   const stepOfDeck = () => 1 + fragments.filter((fragment) => fragment.classList.contains("visible")).length;
 
   const followDeck = () => {
@@ -28,9 +36,8 @@ export function watchFragments(widget, root) {
     const from = target || story()[0];
     if (wanted === from) return;
     target = wanted;
-    if (wanted === from + 1) widget.next();
-    else if (wanted === from - 1) widget.previous();
-    else jumpTo(widget, wanted);
+    for (let step = from; step < wanted; step++) widget.next();
+    for (let step = from; step > wanted; step--) widget.previous();
   };
   const deck = new MutationObserver(followDeck);
 
@@ -61,14 +68,4 @@ function newFragment() {
   fragment.className = "fragment";
   fragment.hidden = true;
   return fragment;
-}
-
-/**
- * @param {Widget} widget
- * @param {number} step
- */
-function jumpTo(widget, step) {
-  // The attribute may still name this step, although the story has moved on since. Changes are applied in a microtask.
-  widget.removeAttribute("step");
-  queueMicrotask(() => widget.setAttribute("step", `step-${step}`));
 }

@@ -78,6 +78,6 @@ test("on a slide, each later step is a fragment that the deck and the story keep
     await reveal(count);
     await expect(text).toHaveText(words);
   }
-  await page.getByRole("button", { name: "Back" }).click();
+  await page.getByRole("button", { name: "Back", exact: true }).click();
   await expect(page.locator("section > .fragment.visible")).toHaveCount(0);
 });

@@ -137,14 +137,14 @@ impl ExerciseStage {
         page.is_open() || (has_ended && page.number < page.count)
     }
 
-    /// Opens a step by its id. A later step plays from its beginning, as if Next had been pressed.
+    /// Opens a step of a story by its id. A later step plays from its beginning, as if Next had been pressed.
     fn go_to(&self, id: &str) -> Result<(), InputError> {
-        let Some(previous) = self.exercise.step_before(id, &self.page()) else {
-            self.lesson.apply(|runner, player| runner.open_step(player, id))?;
-            self.lesson.apply(ExerciseLesson::begin);
-            return Ok(());
+        self.lesson.session().finish_work();
+        let page = self.page();
+        let Some(previous) = ExerciseLesson::step_before(id, &page) else {
+            return self.lesson.apply(|runner, player| runner.open_step(player, id));
         };
-        if previous != self.page().id || self.page().is_open() {
+        if previous != page.id {
             self.lesson.apply(|runner, player| runner.open_step(player, &previous))?;
         }
         self.lesson.apply(ExerciseLesson::skip);

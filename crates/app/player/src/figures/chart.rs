@@ -159,7 +159,7 @@ fn curve(scale: &Scale<'_>, line: &Line<'_>, (now, value): (u64, u64)) -> Item {
     let place = |(time, value): &(u64, u64)| if *time < now { scale.at(*time, *value) } else { tip };
     let points = Vec::from_iter(line.curve.samples.iter().map(place));
     let item = Item::new(&line.id).with(Part::rect(scale.plot, 0.0));
-    let Some((tone, dash)) = line.style else { return item.with(Part::line(points, Tone::Wire, 1.5)) };
+    let Some((tone, dash)) = line.style else { return item.with(Part::line(points, Tone::Dim, 1.5).opacity(0.55)) };
 
     let outline = [&[point(points[0].x, scale.plot.bottom())], &points[..], &[scale.at(now, 0)]].concat();
     let wash: Color = tone.shade(Shade::Wash);

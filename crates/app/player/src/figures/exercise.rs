@@ -151,12 +151,8 @@ impl ExerciseLesson {
     }
 
     /// Returns the id of the step from which Next plays the step `id`, if that lies ahead of `page`.
-    pub fn step_before(&self, id: &str, page: &ExercisePage) -> Option<String> {
-        let sections = &self.exercise().sections;
-        let index = (page.number..sections.len()).find(|index| lesson::id_of(*index) == id)?;
-        let is_played =
-            matches!(sections[index].task, Task::Step) && !matches!(sections[index - 1].task, Task::Goal { .. });
-        is_played.then(|| lesson::id_of(index - 1))
+    pub fn step_before(id: &str, page: &ExercisePage) -> Option<String> {
+        (page.number..page.count).find(|index| lesson::id_of(*index) == id).map(|index| lesson::id_of(index - 1))
     }
 
     /// Jumps to the end of the current step or action.
