@@ -121,3 +121,12 @@ fn members_without_names_show_letters_and_keep_their_ids() {
     let labels = Vec::from_iter(compiled.unwrap().labels.into_iter().map(|(id, label)| format!("{id} {label}")));
     assert_eq!(labels, ["consumer-1 B", "consumer-2 C"]);
 }
+
+#[test]
+fn the_value_of_a_slider_goes_to_the_playground() {
+    for (values, choice, expected) in [("1|..|5", 2, "3|2|1|4|5"), ("1 | .. | 3", 2, "3|2|1"), ("2|..|3|8", 1, "3|2|8")]
+    {
+        let text = figure::script::with_choices(&format!("topic\ntopic t partitions={values} replicas=1"), &[choice]);
+        assert_eq!(text.trim_end(), format!("topic\ntopic t partitions={expected} replicas=1"));
+    }
+}

@@ -225,3 +225,12 @@ fn a_step_of_a_lesson_directs_its_picture_too() {
     let found = ["producer:shop", "partition:orders-0", "partition:orders-1"].map(|id| strength(&picture, id));
     assert_eq!(found, [None, Some(1.0), Some(0.35)]);
 }
+
+#[test]
+fn a_story_opens_in_the_playground() {
+    let text = format!(
+        "topic\n{SHOP}\nhide A\nstep \"1\" until=9s\nview cluster\nspotlight shop\nchart lost\nshop send orders a"
+    );
+    let built = at_once(figure::script::Script { text, base: None }.build());
+    assert_eq!(built.map(|built| built.scenario.producers.len()), Ok(1));
+}

@@ -19,7 +19,7 @@ impl Reader<'_> {
         let is_option = |name: &String| is_one_of(name, self.story.view.layers) || is_one_of(name, PANELS);
         let is_option =
             keyword == "show" && self.story.directions.is_empty() && second.value.items.iter().all(is_option);
-        !is_action && !is_option && !self.story.scope.is_playground
+        !is_action && !is_option
     }
 
     pub(super) fn direction(&mut self, terms: &[Picked<'_>]) {

@@ -26,8 +26,18 @@ pub fn with_choices(text: &str, choices: &[usize]) -> String {
 
 /// Swaps the value at `index` with the first value, so that `acks=1 | all` becomes `acks=all | 1`.
 fn swap_with_first(line: &str, term: &Term, index: usize) -> Option<String> {
-    let (first, chosen) = (value_span(line, term, 0)?, value_span(line, term, index)?);
+    let first = value_span(line, term, 0)?;
     let mut swapped = line.to_owned();
+
+    // The numbers that the dots in `1|..|8` stand for have no text of their own, so the whole list is written out.
+    let whole = first.start..value_span(line, term, term.values.len() - 1)?.end;
+    if line.get(whole.clone())?.split('|').any(|value| value.trim().starts_with("..") || value.trim() == "…") {
+        let mut values = Vec::from_iter(term.values.iter().map(|value| value.text.as_str()));
+        values.swap(0, index);
+        swapped.replace_range(whole, &values.join("|"));
+        return Some(swapped);
+    }
+    let chosen = value_span(line, term, index)?;
     swapped.replace_range(chosen.clone(), line.get(first.clone())?);
     swapped.replace_range(first, line.get(chosen)?);
     Some(swapped)
