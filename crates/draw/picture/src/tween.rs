@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 use crate::geometry::{Point, along, mix};
 use crate::item::Item;
+use crate::part::Shape;
 use crate::picture::Picture;
 pub use controls::carry_controls;
 use schedule::Schedule;
@@ -320,12 +321,21 @@ fn travel(old: &Rc<Item>, new: &Rc<Item>, schedule: &Schedule, share: f32) -> Rc
     morph::toward(&mut item, other, &new.motion, weight);
 
     // An item that stays in place counts as moving only until it has its final appearance.
-    if !has_moved(old, new) {
+    if !has_moved(old, new) || is_rerouted(old, new) {
         item.is_moving = item.parts != shown.parts || !is_new || new.is_moving;
         return Rc::new(item);
     }
 
     placed(item, way(old, new, eased))
+}
+
+/// Whether an item is a line that cannot bend into its new route. It must not slide there, with its ends in the air.
+fn is_rerouted(old: &Item, new: &Item) -> bool {
+    let point_count = |item: &Item| match &item.parts.first()?.shape {
+        Shape::Line(points, _) => Some(points.len()),
+        _ => None,
+    };
+    point_count(old).zip(point_count(new)).is_some_and(|(before, after)| before != after)
 }
 
 /// Where an item is after a share of the way from its old place to its new one.

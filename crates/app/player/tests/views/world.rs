@@ -63,3 +63,24 @@ fn the_bookmark_of_a_crashed_consumer_looks_like_its_avatar() {
         assert_ne!(flag("A"), avatar, "{view}");
     }
 }
+
+#[test]
+fn a_wire_that_lights_up_on_a_rail_keeps_its_end_at_its_lane() {
+    let text = "topic until=20s\ntopic orders partitions=4\nweb-shop send orders erin,judy every=2s\n\
+                app send orders alice every=3s\ncheckout send orders mia every=3s";
+    let compiled = figure::parse(text).and_then(|figure| figure.compile(&[])).expect("the figure is valid");
+    let mut player = crate::support::player_at(&compiled.runs[0].scenario, views::View::Topic, 4_000);
+    player.set_subject(views::Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
+    player.play();
+    let mut lit_frames = 0;
+    for _ in 0..600 {
+        let picture = player.picture(picture::Size::new(1_340.0, 516.0)).expect("the view is loaded");
+        let lane = picture.item("partition:orders-0").and_then(|lane| lane.body()).expect("it is drawn");
+        if let Some(wire) = picture.item("link:orders-0:web-shop").filter(|wire| wire.parts[0].opacity > 0.0) {
+            assert!(wire.bounds().right() <= lane.x + 2.0, "{:?} reaches into {lane:?}", wire.bounds());
+            lit_frames += 1;
+        }
+        player.tick(30_000);
+    }
+    assert!(lit_frames > 10, "{lit_frames}");
+}
