@@ -29,9 +29,15 @@ impl Face {
     /// Gives each of these names letters that no earlier one has, so that a client keeps its face when others join.
     pub fn of_all<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<Face> {
         let mut faces: Vec<Face> = Vec::new();
+        let names = Vec::from_iter(names);
+
+        // A name of one letter has no other face, so that letter is kept for it.
+        let mut kept = BTreeSet::from_iter(names.iter().copied().filter(|name| name.chars().count() == 1));
         let mut taken = BTreeSet::new();
         for name in names {
-            let free = candidates(name).find(|letters| taken.insert(letters.clone()));
+            kept.remove(name);
+            let free =
+                candidates(name).find(|letters| !kept.contains(letters.as_str()) && taken.insert(letters.clone()));
             let letters = free.unwrap_or_else(|| (faces.len() + 1).to_string());
             faces.push(Face { letters, icon: None });
         }

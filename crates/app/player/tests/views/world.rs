@@ -84,3 +84,9 @@ fn a_wire_that_lights_up_on_a_rail_keeps_its_end_at_its_lane() {
     }
     assert!(lit_frames > 10, "{lit_frames}");
 }
+
+#[test]
+fn a_consumer_keeps_its_letter_beside_a_producer_with_that_initial() {
+    let faces = parts::Face::of_all(["app", "checkout", "A", "C"]);
+    assert_eq!(Vec::from_iter(faces.iter().map(|face| face.letters.as_str())), ["Ap", "Ch", "A", "C"]);
+}

@@ -282,8 +282,10 @@ impl Tags<'_> {
         }
         let due = model.partitions[row].destination.filter(|_| model.partitions[row].loader.is_none());
         if let Some(due) = due.filter(|due| is_free(all, due)) {
-            let ghost = self.tag(&format!("due:{}", self.kind), row, State::Outline);
-            all.push((Some(due), Tag { item: ghost.item.guiding(), source: Some(all[0].1.item.id.clone()), ..ghost }));
+            // It is no cause, because a status may first have to make way for it.
+            let mut ghost = self.tag(&format!("due:{}", self.kind), row, State::Outline);
+            ghost.item.motion.lingers = true;
+            all.push((Some(due), Tag { source: Some(all[0].1.item.id.clone()), ..ghost }));
         }
     }
 
